@@ -12,7 +12,8 @@ from simulator.importers import archives
 from simulator.importers.compose import Composition, read_compose
 from simulator.importers.detection import Kind, kind_of_member
 from simulator.importers.diagram.common import name_list
-from simulator.importers.kubernetes import LIMITS, read_manifests, text_of
+from simulator.importers.kubernetes import read_manifests
+from simulator.importers.kubernetes.manifests import LIMITS, text_of
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _DEFAULT_NAME = re.compile(r"(?:docker-)?compose\.ya?ml", re.I)

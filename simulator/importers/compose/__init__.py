@@ -20,14 +20,13 @@ from simulator.importers.compose.addresses import command_text
 from simulator.importers.compose.companions import with_companions
 from simulator.importers.compose.composition import Component, Composition, Exposure
 from simulator.importers.compose.document import documents
-from simulator.importers.compose.endpoints import outside_remarks
 from simulator.importers.compose.known_fields import findings_of
 from simulator.importers.compose.lifecycle import container_ports, exposure, with_roles
 from simulator.importers.compose.links import links as links_of
-from simulator.importers.compose.links import outside_settings
 from simulator.importers.compose.naming import classified, corrected, is_tool_image
+from simulator.importers.compose.references import outside_remarks
 from simulator.importers.compose.scenario import scenario_of_compose
-from simulator.importers.compose.services import Service, as_mapping
+from simulator.importers.compose.services import Service
 from simulator.importers.compose.services import services as services_of
 from simulator.importers.compose.sizes import cpus, instances, memory_bytes, reserved_cpus
 from simulator.importers.compose.traefik import EXTERNAL_PROXY, traefik_routes
@@ -35,7 +34,7 @@ from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import mark
 from simulator.scenarios.mistake import Phrase
 
-__all__ = ["Component", "Composition", "read_compose", "scenario_of_compose"]
+__all__ = ["Composition", "read_compose", "scenario_of_compose"]
 
 
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, name: str = "") -> Composition:
@@ -45,19 +44,19 @@ def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, nam
     found = services_of(written, variables or {}, remarks, name)
     components = [_component(name, service) for name, service in found.items()]
     kinds = {component.name: component.kind for component in components}
-    dependencies, routes = links_of(found, kinds), traefik_routes(found)
+    routes = traefik_routes(found)
+    dependencies, references = links_of(found, kinds, routes)
     components = [replace(component, routes=routes.get(component.name, ())) for component in with_roles(components, found, dependencies)]
     while (changed := corrected(components, dependencies)) != components:  # the links of a component count once it is not omitted
         components = changed
-    remarks += outside_remarks(components, outside_settings(found))
+    remarks += outside_remarks(components, references)
     components = with_companions(components, dependencies)
     findings = tuple(findings_of(written, found, components))
     live = {component.name for component in components if not component.is_omitted}
     if EXTERNAL_PROXY not in found and any(route.target in live for route in routes.get(EXTERNAL_PROXY, ())):
-        proxy = Component(
-            EXTERNAL_PROXY, "traefik", "proxy", 1, None, None, (), (), False, "server", Exposure.PUBLIC, routes[EXTERNAL_PROXY]
+        components.append(
+            Component(EXTERNAL_PROXY, "traefik", "proxy", exposure=Exposure.PUBLIC, routes=routes[EXTERNAL_PROXY], is_implied=True)
         )
-        components = [*components, replace(proxy, is_implied=True)]
         findings = (*findings, Finding("", "external_proxy", EXTERNAL_PROXY))
     return Composition(tuple(components), dependencies, tuple(dict.fromkeys(remarks)), "compose", findings, {name: name for name in found})
 
@@ -75,7 +74,6 @@ def _component(name: str, service: Service) -> Component:
         cpus(service),
         memory_bytes(service),
         tuple(map(str, profiles)) if isinstance(profiles, list) and "" not in profiles else (),  # "" is always active
-        tuple(map(str, as_mapping(service.get("networks")))),
         kind == "service" and is_tool_image(name, image or name),
         exposure=exposure(service),
         reserved_cpus=reserved_cpus(service),

@@ -2,24 +2,13 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.compose.composition import Composition
 from simulator.importers.compose.topology import Topology
 from simulator.systems.architecture.options.assumptions import Assumed
 
 
-def list_guessed_calls(composition: Composition, topology: Topology) -> list[tuple[str, str]]:
-    """The calls of the diagram that follow only from names, roles or a shared network."""
-    by_network = [
-        (link.source, link.target)
-        for link in composition.links
-        if composition.source == "compose" and link.evidence == ("networks",) and link.target in topology.callees.get(link.source, ())
-    ]
-    return [*topology.guessed_links, *by_network]
-
-
-def find_assumed(composition: Composition, topology: Topology) -> dict[str, Assumed]:
+def find_assumed(topology: Topology) -> dict[str, Assumed]:
     """The option `assumed` of the components that need one."""
-    guessed, reached = list_guessed_calls(composition, topology), topology.reachable(topology.entries)
+    guessed, reached = topology.guessed_links, topology.reachable(topology.entries)
     # A proxy exists to forward requests, so only its rules are a guess.
     of_services = [call for call in guessed if topology.components[call[0]].kind != "proxy"]
     unproven = reached - topology.reachable(topology.entries, without=of_services)

@@ -68,12 +68,11 @@ class Component:
     name: str
     image: str
     kind: ComponentKind
-    instances: int
-    cpus: float | None
-    memory_bytes: int | None
-    profiles: tuple[str, ...]
-    networks: tuple[str, ...]
-    monitoring: bool
+    instances: int = 1
+    cpus: float | None = None
+    memory_bytes: int | None = None
+    profiles: tuple[str, ...] = ()
+    monitoring: bool = False
     role: Role = "server"
     exposure: Exposure = Exposure.NONE
     routes: tuple[Route, ...] = ()

@@ -58,7 +58,7 @@ class Diagram:
             {name: self._time_ms(component) for name, component in topology.components.items()},
         )
         specs = {name: self._spec(component) for name, component in topology.components.items()}
-        for name, assumed in find_assumed(composition, topology).items():
+        for name, assumed in find_assumed(topology).items():
             specs[name]["assumed"] = assumed
         self.rate_per_s = rate_per_s or self.load.rate_per_s(specs, RATE_PER_S)
         senders = clients([(self.names[entry], path, 1.0) for entry, path in requests], self.rate_per_s)
@@ -162,11 +162,10 @@ class Diagram:
     def _spec(self, component: Component) -> Json:
         name = component.name
         time: Json = {"law": "deterministic", "mean_ms": rounded(self._time_ms(component))}
-        if component.kind == "queue" and name in self.routes:
-            _kind, options, guessed = self._proxy(component, time)
-            return {"kind": "queue", "name": self.names[name], **options, "guessed": [*guessed, "at_once"]}
         if name in self.routes:
             kind, options, guessed = self._proxy(component, time)
+            if component.kind == "queue":
+                return {"kind": "queue", "name": self.names[name], **options, "guessed": [*guessed, "at_once"]}
         elif component.kind == "cache":
             kind, options, guessed = "cache", {"target": "", "work": time, "hit_share": HIT_SHARE}, ["work", "hit_share"]
         elif component.kind == "store":

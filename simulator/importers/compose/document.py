@@ -14,9 +14,9 @@ _PASTED = re.compile(r"^```.*$", re.M)
 """Markdown code fences around a pasted file."""
 
 
-def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, object]]:
+def documents(file: BinaryIO) -> list[dict[str, object]]:
     """The top-level mapping of each YAML document in `file`."""
-    text = "".join(decoded(file, limits, N_("This is not a text file. Import a Compose file, as plain text or .gz.")))
+    text = "".join(decoded(file, LIMITS, N_("This is not a text file. Import a Compose file, as plain text or .gz.")))
     return [document for document in parsed(text, Budget()) if isinstance(document, dict)]
 
 

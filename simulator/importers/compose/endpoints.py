@@ -1,14 +1,10 @@
-"""Recognises network addresses by their form, whether or not the file defines their hosts, and reports those that it does not define."""
+"""Recognises network addresses by their form, whether or not the file defines their hosts."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from typing import NamedTuple
 
-from simulator.engine.words import N_
 from simulator.importers.compose.addresses import names_callers
-from simulator.importers.compose.composition import Component
-from simulator.importers.diagram.common import name_list
-from simulator.scenarios.mistake import Phrase
 
 _HOST = r"(?P<host>(?:[a-z]|\d{1,3}\.)[\w.-]{0,253}+)"
 _URL = re.compile(
@@ -25,8 +21,6 @@ _UNDEFINED_OPTION = re.compile(r"(?:^|;)\s{0,9}(?:host|server|data source)=(?:tc
 _URL_SETTING = re.compile(r"_(?:URL|URI|DSN|HOST|ADDR|ADDRESS|ENDPOINT|SERVERS?|BROKERS?)\Z|\ADSN\Z", re.I)
 _NOT_REMOTE = re.compile(r"(?:.*\.)?localhost|127\..*|0\.0\.0\.0|true|false|none|null", re.I)
 _LOCAL_SCHEMES = ("file", "unix", "sqlite", "sqlite3", "classpath", "ext", "cfg")
-_SETTING_NAME = re.compile(r"[\w.-]{1,100}", re.A)
-_MAX_LISTED = 10
 
 
 class Address(NamedTuple):
@@ -52,14 +46,3 @@ def addresses(setting: str, value: str) -> Iterator[Address]:
     yield from (
         address for address in dict.fromkeys(found) if address.scheme not in _LOCAL_SCHEMES and not _NOT_REMOTE.fullmatch(address.host)
     )
-
-
-def outside_remarks(components: Sequence[Component], settings: Mapping[str, Sequence[str]]) -> list[Phrase]:
-    """Report the settings whose addresses lead to no component. `settings` has their names by component; values may be secret."""
-    listed = []
-    for component in components:
-        names = dict.fromkeys(name if _SETTING_NAME.fullmatch(name) else "?" for name in settings.get(component.name, ()))
-        if names and not component.is_omitted and component.kind in ("service", "proxy"):
-            listed.append(f"{component.name} ({name_list(names, _MAX_LISTED)})")
-    sentence = N_("These settings have addresses that are undefined or outside the file, so any calls to them are missing: {names}.")
-    return [Phrase(sentence, names=name_list(listed, _MAX_LISTED))] if listed else []

@@ -3,40 +3,33 @@
 from collections.abc import Iterator, Mapping
 
 from simulator.importers.compose.addresses import command_text
-from simulator.importers.compose.composition import Exposure, Link
+from simulator.importers.compose.composition import Exposure, Link, Route
 from simulator.importers.compose.lifecycle import exposure
-from simulator.importers.compose.references import Reference, links_from, references_in
+from simulator.importers.compose.references import Reference, References, links_from, references_in
 from simulator.importers.compose.services import Service, as_mapping
 from simulator.importers.compose.settings import command_reason, remark_setting, setting_reason
-from simulator.importers.compose.traefik import traefik_routes
 from simulator.importers.diagram.kinds import ComponentKind
 from simulator.importers.report.fields import HARMLESS, mark
 
 _ORDER: tuple[ComponentKind, ...] = ("proxy", "service", "cache", "queue", "store")
 
 
-def links(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind]) -> tuple[Link, ...]:
-    """One link for each dependent pair, with all the evidence for it."""
-    hosts, routes = _hosts(services), traefik_routes(services)
+def links(
+    services: Mapping[str, Service], kinds: Mapping[str, ComponentKind], routes: Mapping[str, tuple[Route, ...]]
+) -> tuple[tuple[Link, ...], References]:
+    """One link for each dependent pair, with all the evidence for it, and what each service's settings refer to."""
+    hosts = _hosts(services)
+    read = {name: list(_references(service, hosts)) for name, service in services.items()}
     found: dict[tuple[str, str], Link] = {}
-    for name, service in services.items():
-        references = [*_references(service, hosts), *(Reference(route.target, "labels") for route in routes.get(name, ()))]
+    for name, own in read.items():
+        references = [*own, *(Reference(route.target, "labels") for route in routes.get(name, ()))]
         found |= {(name, link.target): link for link in links_from(name, references) if link.target in services}
     for first, second in _private_pairs(services):
         source, target = sorted((first, second), key=lambda name: _ORDER.index(kinds[name]))
         if (first, second) not in found and (second, first) not in found and _is_next_tier(kinds[source], kinds[target], services[target]):
             found[source, target] = Link(source, target, ("networks",))
     positions = {name: position for position, name in enumerate(services)}
-    return tuple(sorted(found.values(), key=lambda link: (positions[link.source], positions[link.target])))
-
-
-def outside_settings(services: Mapping[str, Service]) -> dict[str, list[str]]:
-    """By service, the names of the settings with an address that no service has."""
-    hosts = _hosts(services)
-    return {
-        name: [reference.setting for reference in _references(service, hosts) if reference.target is None]
-        for name, service in services.items()
-    }
+    return tuple(sorted(found.values(), key=lambda link: (positions[link.source], positions[link.target]))), read
 
 
 def _hosts(services: Mapping[str, Service]) -> dict[str, str]:

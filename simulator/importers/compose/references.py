@@ -1,14 +1,19 @@
 """Collects what the settings of each component refer to: other components, or addresses outside the file."""
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from simulator.engine.words import N_
 from simulator.importers.compose.addresses import hosts_in_setting
-from simulator.importers.compose.composition import Evidence, Link
+from simulator.importers.compose.composition import Component, Evidence, Link
 from simulator.importers.compose.endpoints import addresses
+from simulator.importers.diagram.common import name_list
+from simulator.scenarios.mistake import Phrase
 
 _JOBS_SETTING = re.compile(r"QUEUE|SQS|BROKER|CELERY|SIDEKIQ|BULL|(?<![A-Z])(?:JOBS?|RQ)(?![A-Z])", re.I)
+_SETTING_NAME = re.compile(r"[\w.-]{1,100}", re.A)
+_MAX_LISTED = 10
 
 
 class Reference(NamedTuple):
@@ -18,6 +23,9 @@ class Reference(NamedTuple):
     evidence: Evidence
     setting: str = ""
     scheme: str = ""
+
+
+References = dict[str, list[Reference]]
 
 
 def references_in(setting: str, value: str, evidence: Evidence, resolve: Callable[[str], str | None]) -> Iterator[Reference]:
@@ -45,3 +53,15 @@ def links_from(source: str, references: Iterable[Reference]) -> list[Link]:
         )
         for target, found in by_target.items()
     ]
+
+
+def outside_remarks(components: Sequence[Component], references: References) -> list[Phrase]:
+    """Report the settings whose addresses lead to no component. Only their names are shown: values may be secret."""
+    listed = []
+    for component in components:
+        outside = [reference.setting for reference in references.get(component.name, ()) if reference.target is None]
+        names = dict.fromkeys(name if _SETTING_NAME.fullmatch(name) else "?" for name in outside)
+        if names and not component.is_omitted and component.kind in ("service", "proxy"):
+            listed.append(f"{component.name} ({name_list(names, _MAX_LISTED)})")
+    sentence = N_("These settings have addresses that are undefined or outside the file, so any calls to them are missing: {names}.")
+    return [Phrase(sentence, names=name_list(listed, _MAX_LISTED))] if listed else []

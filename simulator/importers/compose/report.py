@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.compose.assumptions import list_guessed_calls
 from simulator.importers.compose.composition import NO_POLICY, Composition
 from simulator.importers.compose.diagram import Diagram
 from simulator.importers.compose.naming import is_omitted_by_name
@@ -18,17 +17,17 @@ _SUSPICIONS = ("tuning", "address_and_tuning", "command_tuning", "outside", "oth
 
 def import_report(composition: Composition, diagram: Diagram) -> list[Json]:
     """The scenario's `import_report`."""
-    found = [*_of_calls(composition, diagram), *_of_routes(diagram), *diagram.timeouts.findings, *_of_fields(composition, diagram)]
+    found = [*_of_calls(diagram), *_of_routes(diagram), *diagram.timeouts.findings, *_of_fields(composition, diagram)]
     found.sort(key=lambda finding: (finding.reason in _SUSPICIONS, finding.field))  # the order of a file's keys does not matter
     return [entry.model_dump(mode="json", exclude_defaults=True) for entry in condensed(found)]
 
 
-def _of_calls(composition: Composition, diagram: Diagram) -> Iterator[Finding]:
+def _of_calls(diagram: Diagram) -> Iterator[Finding]:
     """The calls that only the diagram has, and the dependencies that only the file has."""
     topology = diagram.topology
     routed = {(name, route.target) for name, component in topology.components.items() for route in component.routes}
     calls = {
-        "guessed_call": list_guessed_calls(composition, topology),
+        "guessed_call": topology.guessed_links,
         "cyclic_call": [call for call in topology.cyclic_links if call not in routed],  # a dropped route has its own entry
         "startup_order": topology.startup_links,
     }
@@ -70,10 +69,9 @@ def _uncalled(diagram: Diagram) -> list[str]:
 
 def _of_routes(diagram: Diagram) -> Iterator[Finding]:
     for name, component in diagram.topology.components.items():
-        kept = [route for route in component.routes if route.target in diagram.topology.callees[name]]
-        dropped = [
-            route for route in component.routes if route.target in diagram.names and route.target not in diagram.topology.callees[name]
-        ]
+        callees = diagram.topology.callees[name]
+        kept = [route for route in component.routes if route.target in callees]
+        dropped = [route for route in component.routes if route.target in diagram.names and route.target not in callees]
         yield from (Finding("", "route_dropped", f"{name} → {route.target}") for route in dropped)
         feeders = {diagram.topology.components[caller].kind for caller in diagram.topology.callers(name)}
         if component.role == "worker" and "queue" not in feeders:

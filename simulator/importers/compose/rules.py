@@ -17,6 +17,11 @@ class Rule(NamedTuple):
     weight: float = 1.0
     policy: Policy = NO_POLICY
 
+    @property
+    def location(self) -> tuple[str, str]:
+        """The host and path, spelled alike for rules that match the same requests."""
+        return self.host.lower(), self.path or "/"
+
 
 def routes_of(rules: Sequence[Rule]) -> tuple[Route, ...]:
     """The distinct routes. A path starts with its host only if the host decides between targets, weights or policies."""

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from simulator.importers.compose.assumptions import list_guessed_calls
 from simulator.importers.compose.composition import Composition, Exposure
 from simulator.importers.compose.cores import CORES
 from simulator.importers.compose.diagram import HIT_SHARE, WORK_MS, Diagram
@@ -77,7 +76,7 @@ def _lists(diagram: Diagram, composition: Composition) -> Iterator[Sentence]:
         ],
         "per_node": [name for name, component in components.items() if "instances" in component.guessed],
         "implied": [name for name, component in components.items() if component.is_implied and component.kind == "proxy"],
-        "guessed_calls": [f"{source} → {target}" for source, target in list_guessed_calls(composition, topology)],
+        "guessed_calls": [f"{source} → {target}" for source, target in topology.guessed_links],
         "equal_splits": [f"{name} → {' / '.join(topology.callees[name])}" for name in diagram.guessed_splits],
         "named_kinds": [name for name, component in components.items() if "kind" in component.by_name],
         "named_workers": [name for name, component in components.items() if "role" in component.by_name and component.role == "worker"],

@@ -71,8 +71,7 @@ def services(
     interpolator = _Interpolator(variables, found, values)
     found = {name: tracked(service | interpolator.service(service)) for name, service in found.items()}
     if interpolator.unset:
-        names = ", ".join(map(shortened, sorted(interpolator.unset)[:10])) + (", …" if len(interpolator.unset) > 10 else "")
-        remarks.append(Phrase(N_("Undefined variables: {names}."), names=names))
+        remarks.append(Phrase(N_("Undefined variables: {names}."), names=name_list(sorted(interpolator.unset), 10)))
     if interpolator.guessed:
         sentence = N_("Guessed from their names: these undefined variables are the addresses of services: {names}.")
         remarks.append(Phrase(sentence, names=name_list(interpolator.guessed, 10)))

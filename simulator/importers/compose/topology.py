@@ -8,7 +8,7 @@ from simulator.engine.words import N_
 from simulator.importers.compose.composition import Component, Composition, Exposure, Link
 from simulator.importers.compose.guesses import Callees, add_guesses
 from simulator.importers.diagram.bounds import check_components
-from simulator.importers.diagram.common import name_list
+from simulator.importers.diagram.common import find_reachable, name_list
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _DATABASE_PROXY = re.compile(r"pgbouncer|pgpool|pgcat|proxysql|mysql-?router|mcrouter|twemproxy|sql-proxy", re.I)
@@ -25,7 +25,7 @@ class Topology:
     entries: the components that clients call.
     jobs, omitted: the names of jobs, and of everything else that is not in the diagram.
     brokers: caches that are used as task queues.
-    guessed_links: calls that the file does not state.
+    guessed_links: calls that follow only from names, roles or a shared network.
     cluster_members: for each numbered database, cache or broker but the first, that first one, which is called instead.
     startup_links: dependencies that are taken for the order of startup, not for calls.
     proxy_stores: a proxy's dependencies on databases, caches and queues, which are not taken for its backends.
@@ -40,9 +40,7 @@ class Topology:
         }
         check_components(len(self.components))
         self.jobs = [component.name for component in composition.components if component.role == "job"]
-        self.omitted = [
-            component.name for component in composition.components if component.name not in self.components and component.role != "job"
-        ]
+        self.omitted = [component.name for component in composition.components if component.is_omitted and component.role != "job"]
         self.proxy_stores: list[tuple[str, str]] = []
         self.callees = self._stated(composition.links)
         self.cluster_members = self._merge_clusters()
@@ -64,7 +62,12 @@ class Topology:
         self._consumers = {name for names in consumers.values() for name in names}
         self.cyclic_links = self._cut_cycles(composition.links, set(guesses))
         self.guessed_links = [(source, target) for source, target in guesses if target in self.callees[source]]
-        self.entries = self._entries()
+        self.guessed_links += [
+            (link.source, link.target)
+            for link in composition.links
+            if composition.source == "compose" and link.evidence == ("networks",) and link.target in self.callees.get(link.source, ())
+        ]
+        self.entries = [component.name for component in next(filter(None, self._guess_entries()), [])]
         if not self.entries:
             raise _no_entry(composition)
 
@@ -75,7 +78,7 @@ class Topology:
     def reachable(self, starts: Iterable[str], without: Container[tuple[str, str]] = ()) -> set[str]:
         """`starts` and everything that they call, directly or not. without: calls to leave out."""
         callees = {name: [target for target in targets if (name, target) not in without] for name, targets in self.callees.items()}
-        return _reachable(starts, callees)
+        return find_reachable(starts, callees)
 
     def is_database_proxy(self, name: str) -> bool:
         """Whether the component is a connection pool or load balancer for databases, such as PgBouncer."""
@@ -90,7 +93,7 @@ class Topology:
         for link in links:
             if link.source in of_jobs:
                 of_jobs[link.source].append(link.target)
-        inherited = {name: _reachable([name], of_jobs) for name in self.jobs}
+        inherited = {name: find_reachable([name], of_jobs) for name in self.jobs}
         found: dict[str, set[str]] = {name: set() for name in self.components}
         for link in links:
             if link.source in found:
@@ -129,11 +132,8 @@ class Topology:
             if component.kind not in _SERVERS and stem != name and component.image:
                 leader = first.setdefault((stem, component.image), name)
                 callers = self.callers(name)
-                if (
-                    leader != name
-                    and callers
-                    and all(leader in self.callees[caller] and self.components[caller].kind != "proxy" for caller in callers)
-                ):
+                is_alternative = all(leader in self.callees[caller] and self.components[caller].kind != "proxy" for caller in callers)
+                if leader != name and callers and is_alternative:
                     members[name] = leader
         self.callees = {name: [target for target in targets if target not in members] for name, targets in self.callees.items()}
         return members
@@ -211,13 +211,8 @@ class Topology:
     def _has_only_workers_as_callers(self, name: str) -> bool:
         return all(self.components[caller].role == "worker" for caller in self.callers(name))
 
-    def _entries(self) -> list[str]:
-        """The components that clients call: the first group of `_guess_entries` that is not empty."""
-        entries = next((group for group in self._guess_entries() if group), [])
-        return [component.name for component in entries]
-
     def _guess_entries(self) -> Iterator[list[Component]]:
-        """Groups of possible entry points, from the strongest evidence to the weakest."""
+        """Groups of possible entry points, from the strongest evidence to the weakest. The first that is not empty counts."""
         candidates = [component for component in self.components.values() if self._can_serve_clients(component)]
 
         # It publishes a port. Behind a proxy that does, its own port is probably only for debugging.
@@ -269,13 +264,3 @@ def _no_entry(composition: Composition) -> Mistake:
         if names:
             sentence = Phrase(N_("{first} {second}"), first=sentence, second=Phrase(cause, names=name_list(names)))
     return Mistake("file", sentence)
-
-
-def _reachable(starts: Iterable[str], callees: Callees) -> set[str]:
-    found = set(starts)
-    pending = list(found)
-    while pending:
-        new = set(callees.get(pending.pop(), ())) - found
-        found |= new
-        pending += new
-    return found

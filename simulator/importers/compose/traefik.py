@@ -67,13 +67,9 @@ def _mark_labels(service: Service, reasons: Mapping[str, str]) -> None:
 def _reason(label: str, value: str) -> str:
     if _SERVICE_LABEL.fullmatch(label):
         return "other_file" if "@" in value and not value.endswith(("@docker", "@swarm", "@internal")) else "route"
-    return (
-        "route"
-        if label == "traefik.enable" or _RULE_LABEL.fullmatch(label)
-        else HARMLESS
-        if _HARMLESS_LABEL.fullmatch(label)
-        else "not_modelled"
-    )
+    if label == "traefik.enable" or _RULE_LABEL.fullmatch(label):
+        return "route"
+    return HARMLESS if _HARMLESS_LABEL.fullmatch(label) else "not_modelled"
 
 
 def _is_traefik(image: str) -> bool:
@@ -99,7 +95,7 @@ def _chosen(members: Mapping[str, Mapping[str, str]], services: Mapping[str, Ser
         for provided in {label.split(".")[3] for label in labels if label.startswith("traefik.http.services.")}:
             providers.setdefault(provided, []).append(name)
     written = [(name, *found) for name, labels in members.items() for found in _rules(name, labels, providers)]
-    plain = {(rule.host.lower(), rule.path or "/") for name, label, rule in written if not has_condition(members[name].get(label, ""))}
+    plain = {rule.location for name, label, rule in written if not has_condition(members[name].get(label, ""))}
     chosen = []
     reasons: dict[str, dict[str, str]] = {name: {} for name in members}
     for name, label, rule in written:

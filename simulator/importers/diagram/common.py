@@ -104,6 +104,17 @@ def duration_s(rate_per_s: float) -> float:
     return min(max(10.0, rounded(300 / rate_per_s, 2)), 86_400.0) if rate_per_s <= 1000 else rounded(max(1.0, 10_000 / rate_per_s), 2)
 
 
+def find_reachable(starts: Iterable[str], edges: Mapping[str, Iterable[str]]) -> set[str]:
+    """`starts` and everything that `edges` lead to from them, directly or not."""
+    found = set(starts)
+    pending = list(found)
+    while pending:
+        new = set(edges.get(pending.pop(), ())) - found
+        found |= new
+        pending += new
+    return found
+
+
 def rounded(number: float, digits: int = 6) -> float:
     """`number` rounded to `digits` significant digits."""
     return float(f"{number:.{digits}g}")

@@ -6,21 +6,19 @@ from dataclasses import replace
 from simulator.engine.words import N_
 from simulator.importers.compose.companions import with_companions
 from simulator.importers.compose.composition import Composition
-from simulator.importers.compose.endpoints import outside_remarks
 from simulator.importers.compose.expansion import Budget
+from simulator.importers.compose.references import outside_remarks
 from simulator.importers.diagram.common import name_list
 from simulator.importers.kubernetes.cluster import Cluster
 from simulator.importers.kubernetes.ingress import Routing
 from simulator.importers.kubernetes.known_fields import findings_of, place_of
 from simulator.importers.kubernetes.links import links
-from simulator.importers.kubernetes.manifests import LIMITS, objects, text_of
+from simulator.importers.kubernetes.manifests import objects
 from simulator.importers.kubernetes.scaling import within_limits
 from simulator.importers.kubernetes.skipped import possible_workloads
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import remark
 from simulator.scenarios.mistake import Phrase
-
-__all__ = ["LIMITS", "read_manifests", "text_of"]
 
 
 def read_manifests(files: Iterable[tuple[str, str]]) -> Composition:
@@ -30,7 +28,7 @@ def read_manifests(files: Iterable[tuple[str, str]]) -> Composition:
     findings: list[Finding] = []
     cluster = Cluster(objects(files, budget, remarks, findings))
     routing = Routing(cluster)
-    found, outside = links(cluster, budget, routing.targets)
+    found, references = links(cluster, budget, routing.targets)
     routing.add_balancers({link.target for link in found})
     components, limited = within_limits(
         [
@@ -38,7 +36,7 @@ def read_manifests(files: Iterable[tuple[str, str]]) -> Composition:
             for component in with_companions(list(cluster.components.values()), found)
         ]
     )
-    remarks += [*_remarks(cluster, routing, limited), *outside_remarks(components, outside)]
+    remarks += [*_remarks(cluster, routing, limited), *outside_remarks(components, references)]
     for name in limited:
         remark(cluster.workloads[name].manifest.body, "too_many_instances")
     findings += [*routing.findings, *(finding for manifest in cluster.manifests for finding in findings_of(manifest))]

@@ -12,7 +12,7 @@ from simulator.importers.kubernetes.manifests import Manifest, mapping, marked, 
 from simulator.importers.kubernetes.probes import with_probes
 from simulator.importers.kubernetes.rollouts import with_rollout
 from simulator.importers.kubernetes.scaling import with_autoscaler
-from simulator.importers.kubernetes.workloads import workloads
+from simulator.importers.kubernetes.workloads import Workload, workloads
 from simulator.importers.report.fields import mark, mark_whole
 
 _MAX_NAME_LENGTH = 600
@@ -42,14 +42,10 @@ class Cluster:
         self._names = Names(limit=_MAX_NAME_LENGTH)
         found = workloads(manifests)
         namesakes = Counter(name for _namespace, name in {(workload.manifest.namespace, workload.manifest.name) for workload in found})
-        self.workloads = {
-            self._names.new(
-                f"{workload.manifest.name}.{workload.manifest.namespace}"
-                if namesakes[workload.manifest.name] > 1
-                else workload.manifest.name
-            ): workload
-            for workload in found
-        }
+        self.workloads: dict[str, Workload] = {}
+        for workload in found:
+            name, namespace = workload.manifest.name, workload.manifest.namespace
+            self.workloads[self._names.new(f"{name}.{namespace}" if namesakes[name] > 1 else name)] = workload
         self._positions = {name: position for position, name in enumerate(self.workloads)}
         self._by_name = {(workload.manifest.namespace, workload.manifest.name.lower()): name for name, workload in self.workloads.items()}
         self._labelled: dict[tuple[str, str, str], set[str]] = {}
@@ -134,17 +130,14 @@ class Cluster:
     def add(self, name: str, noun: str, kind: ComponentKind, routes: tuple[Route, ...] = ()) -> str:
         """Add a component for an object that has no pods. `noun` distinguishes it from a workload of the same name."""
         unique = self._names.new(f"{name} {noun}" if name in self.components else name)
-        self.components[unique] = Component(unique, "", kind, 1, None, None, (), (), False, routes=routes, is_implied=True)
+        self.components[unique] = Component(unique, "", kind, routes=routes, is_implied=True)
         return unique
 
     def _components(self) -> dict[str, Component]:
         found = {
-            name: with_probes(with_rollout(workload.component(name, name in self._selections), workload.manifest), workload.manifest)
+            name: with_probes(with_rollout(workload.component(name, name in self._selections), workload), workload)
             for name, workload in self.workloads.items()
         }
-        for name, workload in self.workloads.items():
-            if workload.has_host_port:
-                found[name] = replace(found[name], exposure=Exposure.PUBLIC)
         for autoscaler in self.of_kind(*_AUTOSCALERS):
             name, kind = (marked(autoscaler.body, "connects", "spec", "scaleTargetRef", key).lower() for key in ("name", "kind"))
             target = self._by_name.get((autoscaler.namespace, name))
@@ -155,7 +148,7 @@ class Cluster:
             else:
                 workload, self.autoscalers[autoscaler] = self.workloads[target], target
                 scaled = with_autoscaler(found[target], autoscaler, set(workload.sidecars) - {""})
-                found[target] = with_rollout(scaled, workload.manifest)  # percentages refer to the new number of instances
+                found[target] = with_rollout(scaled, workload)  # percentages refer to the new number of instances
         return found
 
     def _are_versions(self, pods: list[str]) -> bool:
@@ -175,8 +168,9 @@ class Cluster:
             return self._external(service)
         pods = self.pods_of(service)
         serving = [name for name in pods if self.serves(name)]
-        if len(serving) > _MAX_ROUTES or (len(serving) > 1 and any(self.components[name].kind not in _SERVERS for name in serving)):
-            serving = serving[: _MAX_ROUTES if all(self.components[name].kind in _SERVERS for name in serving) else 1]
+        most = _MAX_ROUTES if all(self.components[name].kind in _SERVERS for name in serving) else 1
+        if len(serving) > most:
+            serving = serving[:most]
             mark(service.body, "first_workload", "spec", "selector", names=name_list(serving))
         if len(serving) > 1:
             name = self.add(service.name, "service", "proxy", tuple(Route(name, "", self.components[name].instances) for name in serving))

@@ -52,7 +52,7 @@ class Routing:
         self.targets |= {rule.target for rule in chain(*self._rules.values())}
         self.selective_canaries = [ingress.name for ingress in cluster.of_kind("Ingress") if selects_requests(ingress)]
 
-    def add_balancers(self, called: Collection[str] = ()) -> None:
+    def add_balancers(self, called: Collection[str]) -> None:
         """Add a load balancer to the cluster for each Ingress or Gateway. Targets that get no requests become standby components.
 
         `called`: the components that workloads have the address of.
@@ -90,7 +90,7 @@ class Routing:
                 mark_whole(ingress.body, "missing_target")
             targets: dict[tuple[str, str], set[str]] = {}
             for rule in (rule for rule in rules if rule.host):
-                targets.setdefault((rule.host.lower(), rule.path or "/"), set()).add(rule.target)
+                targets.setdefault(rule.location, set()).add(rule.target)
             if any(claims.setdefault(place, own) != own for place, own in targets.items()):
                 remark(ingress.body, "same_rule", ".spec.rules")
             written = string(ingress.body, "spec", "ingressClassName")

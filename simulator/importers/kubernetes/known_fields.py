@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 
 from simulator.importers.compose.settings import annotation_reason
+from simulator.importers.kubernetes import gateway_api
 from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest
 from simulator.importers.kubernetes.skipped import is_for_monitoring
 from simulator.importers.report.entries import Finding
@@ -83,7 +84,7 @@ _SPECS: dict[str, Treatment] = {
     "Pod": _POD,
     "Service": _SERVICE,
     "Ingress": _INGRESS,
-    **dict.fromkeys(("HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute"), _GATEWAY_ROUTE),
+    **dict.fromkeys(gateway_api.KINDS, _GATEWAY_ROUTE),
     "Gateway": harmless("gatewayClassName listeners addresses selector servers"),
     "VirtualService": {"exportTo": HARMLESS, **dict.fromkeys(("http", "tcp", "tls"), _ISTIO_RULE)},
     "DestinationRule": {"exportTo": HARMLESS, "trafficPolicy": _TRAFFIC_POLICY, "subsets": {"trafficPolicy": _TRAFFIC_POLICY}},

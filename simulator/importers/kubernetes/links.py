@@ -13,7 +13,7 @@ from simulator.importers.compose.addresses import command_text, is_address_setti
 from simulator.importers.compose.composition import Component, Exposure, Link
 from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.naming import corrected
-from simulator.importers.compose.references import Reference, links_from, references_in
+from simulator.importers.compose.references import Reference, References, links_from, references_in
 from simulator.importers.compose.settings import command_reason, mark_setting, remark_setting, setting_reason
 from simulator.importers.diagram.common import Json
 from simulator.importers.diagram.kinds import is_monitoring, program_of
@@ -28,13 +28,13 @@ _SERVICE_HOST = "_SERVICE_HOST"
 """Kubernetes defines such a variable for every Service."""
 
 
-def links(cluster: Cluster, budget: Budget, routed: Collection[str]) -> tuple[tuple[Link, ...], dict[str, list[str]]]:
-    """One link for each pair of a caller and a callee, and by workload the settings whose addresses lead to no component.
+def links(cluster: Cluster, budget: Budget, routed: Collection[str]) -> tuple[tuple[Link, ...], References]:
+    """One link for each pair of a caller and a callee, and by workload what its settings refer to.
 
     Also corrects the components that the links, or the routes to those in `routed`, show to be misclassified.
     """
     reader, allowed = _Reader(cluster, budget), list(_allowed(cluster))
-    read: dict[str, list[Reference]] = {}
+    read: References = {}
     while True:  # a workload that turns out to be a server has calls of its own
         read |= {
             name: list(reader.references(name, workload))
@@ -49,7 +49,7 @@ def links(cluster: Cluster, budget: Budget, routed: Collection[str]) -> tuple[tu
         cluster.components = {component.name: component for component in corrected(list(before.values()), found, routed)}
         if cluster.components == before:
             reader.mark_unused()
-            return found, {name: [reference.setting for reference in own if reference.target is None] for name, own in read.items()}
+            return found, read
 
 
 class _Reader:

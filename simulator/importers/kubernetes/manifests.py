@@ -95,15 +95,13 @@ def text_of(file: BinaryIO) -> str:
     return "".join(decoded(file, LIMITS, N_("This is not a text file. Import Kubernetes manifests as YAML or JSON.")))
 
 
-def objects(
-    files: Iterable[tuple[str, str]], budget: Budget, remarks: list[Phrase], dropped: list[Finding] | None = None
-) -> list[Manifest]:
+def objects(files: Iterable[tuple[str, str]], budget: Budget, remarks: list[Phrase], dropped: list[Finding]) -> list[Manifest]:
     """The objects in the files. As with kubectl apply, a later definition replaces an earlier one. Others are added to `dropped`."""
-    dropped = [] if dropped is None else dropped
     found = [manifest for name, text in files for manifest in _of_file(name, text, budget)]
-    patches = {manifest: None for manifest in found if manifest.kind in WORKLOADS and not _has_image(manifest)}
+    patches = {manifest: None for manifest in found if manifest.kind in WORKLOADS and not any(_images(manifest))}
+    complete = [manifest for manifest in found if manifest not in patches]
     kustomized = any(manifest.kind == "Kustomization" for manifest in found)
-    if not any(manifest.kind in WORKLOADS and manifest not in patches for manifest in found):
+    if not any(manifest.kind in WORKLOADS for manifest in complete):
         raise Mistake(
             "file",
             N_("This is a kustomization. Import the output of kustomize build instead.")
@@ -120,16 +118,15 @@ def objects(
             )
         )
     # An object without a namespace is most likely applied to that of the others, unless it has a namesake there.
-    keys = {(manifest.namespace, manifest.kind, manifest.name) for manifest in found if manifest not in patches}
+    keys = {(manifest.namespace, manifest.kind, manifest.name) for manifest in complete}
     stated = {manifest.namespace for manifest in found if manifest.namespace and manifest.kind in (*WORKLOADS, "Service")}
     has_namesake = any(namespace in stated and ("", kind, name) in keys for namespace, kind, name in keys)
     default = next(iter(stated)) if len(stated) == 1 and not has_namesake else "default"
     # Likewise, workloads without one are applied to where the routes and autoscalers are.
-    is_open = any(not manifest.namespace for manifest in found if manifest.kind in WORKLOADS and manifest not in patches)
+    is_open = any(not manifest.namespace for manifest in complete if manifest.kind in WORKLOADS)
     placed = (
         replace(manifest, namespace=manifest.namespace if manifest.namespace in stated or (manifest.namespace and not is_open) else default)
-        for manifest in found
-        if manifest not in patches
+        for manifest in complete
     )
     dropped += [Finding("", "patch", f"{manifest.kind} {manifest.name}") for manifest in patches]
     return _latest(placed, dropped)
@@ -147,8 +144,8 @@ def _latest(manifests: Iterable[Manifest], dropped: list[Finding]) -> list[Manif
     return [replace(manifest, is_ambiguous=namesakes[manifest.kind, manifest.name] > 1) for manifest in latest.values()]
 
 
-def _has_image(manifest: Manifest) -> bool:
-    return any(string(container, "image") for container in entries(pod_template(manifest), "spec", "containers"))
+def _images(manifest: Manifest) -> list[str]:
+    return [string(container, "image") for container in entries(pod_template(manifest), "spec", "containers")]
 
 
 def _of_file(name: str, text: str, budget: Budget) -> list[Manifest]:
@@ -170,8 +167,7 @@ def _of_text(text: str, budget: Budget) -> list[Manifest]:
         raise
     found = [manifest for document in documents for manifest in _manifests(document)]
     for manifest in found:  # a quoted placeholder is valid YAML
-        images = [string(container, "image") for container in entries(pod_template(manifest), "spec", "containers")]
-        if any("{{" in value for value in (manifest.name, string(manifest.body, "spec", "replicas"), *images)):
+        if any("{{" in value for value in (manifest.name, string(manifest.body, "spec", "replicas"), *_images(manifest))):
             raise unrendered
     return found
 

@@ -5,31 +5,31 @@ from typing import cast
 
 from simulator.importers.compose.composition import Component
 from simulator.importers.diagram.common import Json
-from simulator.importers.kubernetes.manifests import Manifest, mapping
+from simulator.importers.kubernetes.manifests import mapping
 from simulator.importers.kubernetes.quantities import count
-from simulator.importers.kubernetes.rollouts import QUEUED_HANDLERS, Options, is_queued, within
+from simulator.importers.kubernetes.rollouts import DAY_S, HOUR_S, QUEUED_HANDLERS, Options, is_queued, within
 from simulator.importers.kubernetes.workloads import Workload
 from simulator.importers.report.fields import mark
 from simulator.systems.architecture.options.policies import Rollout
 
-_HOUR_S, _DAY_S, _MAX_THRESHOLD = 3600, 86_400, 1000
+_MAX_THRESHOLD = 1000
 _FIELDS = {
-    "periodSeconds": ("period_s", _DAY_S),
-    "timeoutSeconds": ("timeout_s", _HOUR_S),
+    "periodSeconds": ("period_s", DAY_S),
+    "timeoutSeconds": ("timeout_s", HOUR_S),
     "failureThreshold": ("failure_threshold", _MAX_THRESHOLD),
 }
 """Each with its option and that option's maximum."""
 
 
-def with_probes(component: Component, workload: Manifest) -> Component:
+def with_probes(component: Component, workload: Workload) -> Component:
     """The component with its probes. Its `rollout` must be known: a restart takes as long as the start of a new pod."""
-    main, options = Workload(workload).containers[0], dict(component.options)
+    main, options = workload.containers[0], dict(component.options)
     if is_queued(readiness := mapping(main, "readinessProbe")):  # its initial delay is part of the startup time
         fields = {**_FIELDS, "successThreshold": ("success_threshold", _MAX_THRESHOLD)}
         options["readiness_probe"] = _read(readiness, "readiness_probe", fields)
     if is_queued(liveness := mapping(main, "livenessProbe")):
         startup_s = cast(float, options.get("rollout", {}).get("startup_s", Rollout().startup_s))
-        delay_s = within(liveness, "initialDelaySeconds", option="liveness_probe.initial_delay_s", most=_DAY_S) or 0
+        delay_s = within(liveness, "initialDelaySeconds", option="liveness_probe.initial_delay_s", most=DAY_S) or 0
         mark(liveness, "as_default", "successThreshold")  # Kubernetes allows only 1
         timing = {"initial_delay_s": max(0, delay_s - startup_s), "restart_s": startup_s}
         options["liveness_probe"] = _read(liveness, "liveness_probe", _FIELDS) | timing

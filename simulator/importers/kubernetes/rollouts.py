@@ -18,23 +18,23 @@ from simulator.systems.architecture.options.policies import Rollout
 
 Options = dict[str, object]
 
-_HOUR_S, _DAY_S = 3600, 86_400
+HOUR_S, DAY_S = 3600, 86_400
 _PROBE_PERIOD_S = 10
 QUEUED_HANDLERS = ("httpGet", "grpc")
 """The probes that the application answers. The operating system answers a TCP probe, and a command runs in its own process."""
 
 
-def with_rollout(component: Component, workload: Manifest) -> Component:
+def with_rollout(component: Component, pods: Workload) -> Component:
     """The component with the `rollout` of its update strategy, probes and shutdown settings."""
+    workload = pods.manifest
     if workload.kind in ("Pod", "ReplicaSet", "ReplicationController"):
         return component
-    pods = Workload(workload)
     main, pod = pods.containers[0], mapping(pods.template, "spec")
     found = {
         **_strategy(workload, component),
-        "grace_s": within(pod, "terminationGracePeriodSeconds", option="rollout.grace_s", most=_HOUR_S),
+        "grace_s": within(pod, "terminationGracePeriodSeconds", option="rollout.grace_s", most=HOUR_S),
         "pre_stop_s": _pre_stop_s(main),
-        "min_ready_s": within(workload.body, "spec", "minReadySeconds", option="rollout.min_ready_s", most=_HOUR_S) or None,
+        "min_ready_s": within(workload.body, "spec", "minReadySeconds", option="rollout.min_ready_s", most=HOUR_S) or None,
         "startup_s": _startup_s(main),
     }
     return replace(component, options={**component.options, "rollout": {name: value for name, value in found.items() if value is not None}})
@@ -112,17 +112,17 @@ def _startup_s(container: Json) -> float | None:
             mark(probe, "sets", key, option="rollout.startup_s")
         else:
             mark(probe, "startup_bound", key, seconds=f"{guess:g}", option="rollout.startup_s")
-    return min(earliest, _DAY_S) if earliest > guess else None
+    return min(earliest, DAY_S) if earliest > guess else None
 
 
 def _pre_stop_s(container: Json) -> float | None:
     """The main container's sleep. That of a sidecar does not delay the main container's SIGTERM."""
     lifecycle = mapping(container, "lifecycle")
     if "sleep" in mapping(lifecycle, "preStop"):
-        return within(lifecycle, "preStop", "sleep", "seconds", option="rollout.pre_stop_s", most=_HOUR_S)
+        return within(lifecycle, "preStop", "sleep", "seconds", option="rollout.pre_stop_s", most=HOUR_S)
     variables = {string(variable, "name"): string(variable, "value") for variable in entries(container, "env")}
     total, reason = slept_s(command_text(field(lifecycle, "preStop", "exec", "command")), variables)
-    if total > _HOUR_S:
-        mark(lifecycle, "clamped", "preStop", value=_HOUR_S)
+    if total > HOUR_S:
+        mark(lifecycle, "clamped", "preStop", value=HOUR_S)
     mark(lifecycle, reason, "preStop", option="rollout.pre_stop_s")
-    return None if reason == "hook" else min(total, _HOUR_S)
+    return None if reason == "hook" else min(total, HOUR_S)

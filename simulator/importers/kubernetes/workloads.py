@@ -8,7 +8,7 @@ from functools import cached_property
 
 from simulator.engine.words import N_
 from simulator.importers.compose.addresses import command_text
-from simulator.importers.compose.composition import Component, Role
+from simulator.importers.compose.composition import Component, Exposure, Role
 from simulator.importers.compose.naming import classified, is_tool_image
 from simulator.importers.compose.roles import role_of
 from simulator.importers.diagram.common import Json
@@ -56,11 +56,6 @@ class Workload:
         """The names of the other containers, including init containers."""
         return [string(container, "name") for container in (*self.containers[1:], *entries(self.template, "spec", "initContainers"))]
 
-    @property
-    def has_host_port(self) -> bool:
-        """Whether the main container listens on a port of its node."""
-        return any(mark(port, "evidence", "hostPort") for port in entries(self.containers[0], "ports"))
-
     def component(self, name: str, selected: bool) -> Component:
         """The workload as a component called `name`. `selected`: a Service selects its pods."""
         main, manifest = self.containers[0], self.manifest
@@ -71,6 +66,7 @@ class Workload:
         ports = [marked(port, "evidence", "containerPort") for port in entries(main, "ports")]
         kind, kind_is_guess = classified(manifest.name, image, command=command_text(main.get("command")), ports=ports)
         role, role_is_guess = self._role(selected)
+        has_host_port = any(mark(port, "evidence", "hostPort") for port in entries(main, "ports"))
         per_node = manifest.kind == "DaemonSet"
         path = ("status", "desiredNumberScheduled") if per_node else ("spec", "replicas")
         replicas = self.pods or take(manifest.body, *path, parse=count, option="instances")
@@ -81,10 +77,9 @@ class Workload:
             1 if replicas is None else replicas,
             take(main, "resources", "limits", "cpu", parse=cpus, option="cores"),
             take(main, "resources", "limits", "memory", parse=memory_bytes, option="memory_mb"),
-            (),
-            (),
-            kind == "service" and (is_monitoring(manifest.name) or is_tool_image(manifest.name, image)),
-            role,
+            monitoring=kind == "service" and (is_monitoring(manifest.name) or is_tool_image(manifest.name, image)),
+            role=role,
+            exposure=Exposure.PUBLIC if has_host_port else Exposure.NONE,
             reserved_cpus=take(main, "resources", "requests", "cpu", parse=cpus, reason="cpu_request"),
             expects_calls=selected,
             guessed=("instances",) if per_node and replicas is None else (),

@@ -6,10 +6,9 @@ walks the whole document, so a field that no reader thought of is reported as un
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from types import MappingProxyType
-from typing import NamedTuple, TypeAlias, TypeVar
+from typing import TypeAlias, TypeVar
 
-from simulator.importers.report.entries import Finding, Values
+from simulator.importers.report.entries import Finding
 from simulator.importers.report.reasons import REASONS
 
 T = TypeVar("T")
@@ -25,24 +24,19 @@ The key OTHERS stands for the fields that are not named. Without it, they are un
 """
 
 
-class Note(NamedTuple):
-    """`suffix` is added to the field's path, such as the name of an entry in a list."""
-
-    reason: str
-    values: Values = MappingProxyType({})
-    suffix: str = ""
-
-
 class Fields(dict[str, object]):
-    """A mapping of the document. notes: by key. whole: replaces the notes of everything in it. remarks: are reported in addition."""
+    """A mapping of the document. notes: by key. whole: replaces the notes of everything in it. remarks: are reported in addition.
+
+    The `field` of these findings is only what follows the path, such as the name of an entry in a list.
+    """
 
     __slots__ = ("notes", "remarks", "whole")
 
     def __init__(self, items: Mapping[str, object]) -> None:
         super().__init__(items)
-        self.notes: dict[str, Note] = {}
-        self.whole: Note | None = None
-        self.remarks: list[Note] = []
+        self.notes: dict[str, Finding] = {}
+        self.whole: Finding | None = None
+        self.remarks: list[Finding] = []
 
 
 def tracked(mapping: Mapping[str, object]) -> Fields:
@@ -61,7 +55,7 @@ def mark(node: object, reason: str, *path: str, **values: int | str) -> object:
     """Record what became of the field at `path`, with everything in it, and return its value. A warning is not overwritten."""
     parent, key = field(node, *path[:-1]), path[-1]
     if isinstance(parent, Fields) and not _is_empty(parent.get(key)) and not _warns(parent.notes.get(key)):
-        parent.notes[key] = Note(reason, values)
+        parent.notes[key] = Finding("", reason, values=values)
     return field(parent, key)
 
 
@@ -79,13 +73,13 @@ def take(node: object, *path: str, parse: Callable[[object], T | None], option: 
 def mark_whole(node: object, reason: str, suffix: str = "", /, **values: int | str) -> None:
     """Record what became of a whole object, or of an entry in a list. A warning is not overwritten."""
     if isinstance(node, Fields) and not _warns(node.whole):
-        node.whole = Note(reason, values, suffix)
+        node.whole = Finding(suffix, reason, values=values)
 
 
 def remark(node: object, reason: str, suffix: str = "", /, **values: int | str) -> None:
     """Report something about an object, besides what became of its fields."""
     if isinstance(node, Fields):
-        node.remarks.append(Note(reason, values, suffix))
+        node.remarks.append(Finding(suffix, reason, values=values))
 
 
 def harmless(keys: str) -> dict[str, Treatment]:
@@ -112,10 +106,10 @@ def findings(node: Mapping[str, object], place: str, known: Treatment) -> Iterat
     """What became of each field of a tracked object."""
     for path, note in _walk(node, "", known) if isinstance(node, Fields) else ():
         if note.reason:
-            yield Finding(f"{path}{note.suffix}".removeprefix("."), note.reason, place, note.values)
+            yield note._replace(field=f"{path}{note.field}".removeprefix("."), place=place)
 
 
-def _walk(node: Fields, path: str, known: Treatment) -> Iterator[tuple[str, Note]]:
+def _walk(node: Fields, path: str, known: Treatment) -> Iterator[tuple[str, Finding]]:
     if node.whole:
         yield path, node.whole
         return
@@ -129,7 +123,7 @@ def _walk(node: Fields, path: str, known: Treatment) -> Iterator[tuple[str, Note
         elif children and (not isinstance(inner, str) or any(map(_is_touched, children))):
             yield from (found for child in children for found in _walk(child, own, inner))
         elif not _is_empty(value):
-            yield own, Note(inner if isinstance(inner, str) else "unreadable")
+            yield own, Finding("", inner if isinstance(inner, str) else "unreadable")
 
 
 def _tracked(value: object) -> object:
@@ -150,5 +144,5 @@ def _is_empty(value: object) -> bool:
     return value is None or value in ("", [], {})
 
 
-def _warns(note: Note | None) -> bool:
+def _warns(note: Finding | None) -> bool:
     return note is not None and note.reason != HARMLESS and REASONS[note.reason].warns

@@ -5,6 +5,7 @@ from itertools import product
 from pathlib import Path
 
 from simulator.engine.words import N_
+from simulator.importers.diagram.common import find_reachable
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.go_proxies import add_address
 from simulator.importers.proxies.reasons import finding
@@ -273,9 +274,4 @@ def _users(services: Value, name: str) -> set[str]:
     for parent, service in services.fields.items():
         for child in children(service):
             parents.setdefault(child, []).append(parent)
-    found, pending = {name}, [name]
-    while pending:
-        new = set(parents.get(pending.pop(), ())) - found
-        found |= new
-        pending += new
-    return found
+    return find_reachable([name], parents)
