@@ -23,5 +23,5 @@ def check_history(history: UploadedHistory, models: Sequence[str]) -> CheckedHis
 
 
 def printed_json(checked: CheckedHistory) -> dict[str, object]:
-    """What `distviz judge --json` prints for one history."""
-    return verdicts.printed(dict(checked))
+    """What `distviz judge --json` prints for one history: its report as JSON, and only the number of its operations."""
+    return {**checked, "operations": len(checked["operations"]), "report": checked["report"].document(str)}

@@ -2,8 +2,7 @@
 
 from collections.abc import Sequence
 
-from simulator.histories.sentences import sentence
-from simulator.judges.consistency.evidence import Evidence
+from simulator.histories.sentences import sentence, verdict_rows
 from simulator.judges.consistency.history import History
 from simulator.judges.transactions.anomaly import LEVELS, MODELS, TITLES, Anomaly, Link
 from simulator.judges.transactions.judging import STEPS, judge
@@ -20,11 +19,7 @@ def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> 
     `share` is the number of histories that share the search budget.
     """
     result = judge(history, models, STEPS // share)
-    rows = []
-    for verdict in map(Evidence.of(history.operations).applied, result.verdicts):
-        row = verdict.row()
-        text = sentence(row.pop("template"), row.pop("values"))
-        rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": text} | row)
+    rows = verdict_rows(history, result.verdicts, LEVELS)
     return {"verdicts": rows, "isolation": [anomaly_row(anomaly, result.counts.get(anomaly.name, 1)) for anomaly in result.anomalies]}
 
 

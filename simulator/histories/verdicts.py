@@ -6,19 +6,18 @@ from typing import TYPE_CHECKING
 from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.judges.consistency.anomalies import anomalies
-from simulator.judges.consistency.evidence import Evidence
 from simulator.judges.consistency.history import History, of_rows
 from simulator.judges.consistency.judging import STEPS, judge
 from simulator.judges.consistency.objects.judging import for_anomaly_counts
 from simulator.judges.consistency.objects.kind import LOG, recognised
 from simulator.judges.consistency.reading import Read
-from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
+from simulator.judges.consistency.verdict import MODELS, TITLES
 from simulator.judges.delivery import judging as records
 from simulator.reports.history import history_report, overall
-from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.histories.uploads import NO_HINTS, UploadedHistory, Hints, Text, histories
+from simulator.scenarios.mistake import Mistake
+from simulator.histories.uploads import UploadedHistory
 from simulator.histories.isolation import LEVELS, levels
-from simulator.histories.sentences import sentence
+from simulator.histories.sentences import verdict_rows
 
 if TYPE_CHECKING:
     from simulator.stage.data import RunData
@@ -48,24 +47,14 @@ def checked(one: UploadedHistory, models: Sequence[str] = (), share: int = 1) ->
     return shown(one) | found | {"report": history_report(one.history, found, one.guessed, one.expected)}
 
 
-def printed(answer: dict) -> dict:
-    """What `judge --json` prints of a history that was `checked`: its report as JSON, and only the number of its operations."""
-    return answer | {"operations": len(answer["operations"]), "report": answer["report"].document(str)}
-
-
 def _with_overall(found: dict) -> dict:
     return found | {"verdict": overall({row["model"]: row["verdict"] for row in found["verdicts"]})}
 
 
 def delivered(history: History, promises: Sequence[str]) -> dict:
     """What the judges of a log say, in the same shape."""
-    rows = [_row(verdict, records.TITLES) for verdict in map(Evidence.of(history.operations).applied, records.judge(history, promises))]
+    rows = verdict_rows(history, records.judge(history, promises), records.TITLES)
     return _with_overall({"verdicts": rows, "anomalies": {"stale": [], **records.affected_sends(history)}, "isolation": None})
-
-
-def histories_in(text: str, said: Hints = NO_HINTS) -> list[UploadedHistory]:
-    """The histories of a text; Mistake with one sentence and the line where it holds none."""
-    return histories([Text("", text)], said)
 
 
 def shown(one: UploadedHistory) -> dict:
@@ -76,14 +65,8 @@ def shown(one: UploadedHistory) -> dict:
 
 def judged(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) -> dict:
     """{"verdicts": rows, strongest model first, with `title` and `sentence` as Phrases, "anomalies": {kind: ids}}."""
-    rows = [_row(verdict, TITLES) for verdict in map(Evidence.of(history.operations).applied, judge(history, models, steps))]
+    rows = verdict_rows(history, judge(history, models, steps), TITLES)
     return {"verdicts": rows, "anomalies": anomalies(for_anomaly_counts(history))}
-
-
-def _row(verdict: Verdict, titles: dict[str, str]) -> dict:
-    row = verdict.row()
-    text = sentence(row.pop("template"), row.pop("values"))
-    return {"model": row["model"], "title": Phrase(titles[row["model"]]), "verdict": row["verdict"], "sentence": text} | row
 
 
 def require_history(run: "RunData") -> None:

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from simulator.runs import Forbidden, Mistake, shelf
 from simulator.runs.access import can_see
-from simulator.runs.challenges import attempts, guarded, repository
+from simulator.runs.challenges import attempts, drafts, guarded, repository
 from simulator.runs.challenges.attempts import attempt_count
 from simulator.runs.challenges.presentation import challenge_json
 from simulator.runs.challenges.secret import attempt_of
@@ -153,13 +153,13 @@ def test_sign_in_keeps_solved_challenges_and_submissions(challenge, assignment, 
 
 def test_challenge_created_from_run_needs_valid_solution(challenge, who):
     run = played(challenge, who)
-    draft = guarded.draft(run, who)
+    draft = drafts.draft(run, who)
     goal = next(goal for goal in draft["goals"] if goal["sentence"].startswith("In doubt at the end"))
     assert draft["faults"] == 1 and {"crash", "restart"} <= {action["kind"] for action in draft["actions"] if action["chosen"]}
-    made = guarded.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 1)
+    made = drafts.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 1)
     assert attempts.check_run(made, run, who)["met"] and made.visibility == "unlisted"
     with pytest.raises(Mistake, match="Faults used: 1; allowed: 0"):
-        guarded.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 0)
+        drafts.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 0)
     repository.delete_challenge(made, who)
     with pytest.raises(Mistake, match="Built-in challenges are read-only"):
         repository.delete_challenge(challenge, who)
@@ -170,9 +170,9 @@ def test_options_changed_by_run_become_challenge_options(who):
     scenario = shelf.save_scenario(document, who)
     changed = document | {"config": document["config"] | {"strategy": {"name": "least_connections"}}}
     run = computed(create_run(changed, who, scenario=scenario))
-    draft = guarded.draft(run, who)
+    draft = drafts.draft(run, who)
     assert [option["title"] for option in draft["options"]] == ["Strategy"]
-    made = guarded.challenge_of(run, who, {"title": "Mine"}, [draft["goals"][0]["value"]], [], 0)
+    made = drafts.challenge_of(run, who, {"title": "Mine"}, [draft["goals"][0]["value"]], [], 0)
     (option,) = challenge_json(made, who)["options"]
     assert option["path"] == "strategy.name" and option["value"] == "round_robin"
     assert {"value": "least_connections", "title": "Least connections"} in option["choices"]

@@ -2,13 +2,13 @@
 
 import gzip
 import io
+from contextvars import Context
 
 import pytest
 from django.utils import translation
 
 from simulator.runs import Mistake
 from simulator.runs.jobs import web_jobs
-from simulator.runs.recordings import storage
 from simulator.runs.recordings.uploads import preview_recording
 
 pytestmark = pytest.mark.proof
@@ -26,7 +26,7 @@ def in_a_job():
 
 @pytest.mark.parametrize("content", [LOG, gzip.compress(LOG, mtime=0)])
 def test_a_job_gives_the_same_preview(in_a_job, who, content):
-    here = storage.preview_recording(io.BytesIO(content), "log.csv", None, who)
+    here = Context().run(preview_recording, io.BytesIO(content), "log.csv", None, who)  # outside the request, so without a job
     assert preview_recording(io.BytesIO(content), "log.csv", None, who) == here
     assert here["rows"] == 2000
 

@@ -15,6 +15,7 @@ from simulator.runs.challenges.types import Draft
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Challenge, Run
 from simulator.runs.my_work.grouping import find_base
+from simulator.runs.privacy.redaction import needs_known_bug
 from simulator.scenarios.challenges.document import FORMAT, NO_RECORDING
 from simulator.scenarios.challenges.goal_checks import describe_goal
 from simulator.scenarios.challenges.goals import Goal
@@ -22,6 +23,7 @@ from simulator.scenarios.challenges.options import EditableOption, value_at
 from simulator.scenarios.challenges.proposals import bug_goal, editable_options, propose_goals
 from simulator.scenarios.challenges.rules import REPAIRS, faults
 from simulator.scenarios.document import ScenarioDocument, bare, configured, parse
+from simulator.scenarios.program_replay import refuse_program
 
 DEFAULT_FAULTS = ("crash", "isolate", "partition", "pause")
 """Faults offered in addition to those of the solution, so that a player has to choose."""
@@ -31,6 +33,8 @@ MAX_GOALS = 14
 
 def draft(run: Run, who: Who) -> Draft:
     """The candidate goals, actions and options for a challenge. Raises Mistake (409) if the run has not finished."""
+    needs_known_bug(run, who)
+    refuse_program(parse(run.document))
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
     if document.recordings():
@@ -60,6 +64,8 @@ def draft(run: Run, who: Who) -> Draft:
 
 def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequence[str], actions: Sequence[str], most: int) -> Challenge:
     """Save a challenge whose solution is `run`. `goals` are values from `draft`. Raises Mistake if the solution does not pass."""
+    needs_known_bug(run, who)  # its author can export the challenge, bug included
+    refuse_program(parse(run.document))
     if not goals:
         raise Mistake("goals", N_("Choose at least one goal."))
     document = evidence_of(run).document

@@ -4,7 +4,7 @@ from simulator.engine.action import Action
 from simulator.judges.consistency.history import of_rows
 from simulator.runs import Mistake
 from simulator.runs.models import Run, State
-from simulator.runs.runs.presentation import operations, segment_payload
+from simulator.runs.runs.presentation import operations, stored_payloads
 from simulator.scenarios.challenges.evidence import Evidence, Sample, sampled
 from simulator.scenarios.challenges.grading import UNFINISHED
 from simulator.scenarios.document import parse
@@ -17,8 +17,7 @@ def evidence_of(run: Run, answer: str = "") -> Evidence:
         raise Mistake("run", UNFINISHED, status=409)
 
     def samples(gauge: str) -> list[Sample]:
-        payloads = (segment_payload(run, number) for number in range(run.segment_count))
-        return [sample for payload in payloads if payload is not None for sample in sampled(codec.table(payload, "samples"), gauge)]
+        return [sample for payload in stored_payloads(run) for sample in sampled(codec.table(payload, "samples"), gauge)]
 
     document = parse(run.document).model_copy(update={"seed": run.seed})
     journal = tuple(Action(**action) for action in run.journal)

@@ -1,20 +1,15 @@
-"""Operations on runs that could reveal the graded bug of a challenge. `service` offers these instead of the unguarded ones."""
+"""Operations on runs that could reveal the graded bug of a challenge. The web layer calls these, not the unguarded ones."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable
 from functools import partial
 
 from django.db import transaction
 
 from simulator.challenges.hidden_bug import without_rule
 from simulator.runs.access import Who
-from simulator.runs.challenges import drafts
 from simulator.runs.challenges.secret import hides_bug, secret_of
-from simulator.runs.challenges.types import Draft
-from simulator.runs.models import Challenge, Run, Try
-from simulator.runs.privacy.redaction import needs_known_bug
+from simulator.runs.models import Run, Try
 from simulator.runs.runs import creation, explanation
-from simulator.scenarios.document import parse
-from simulator.scenarios.program_replay import refuse_program
 
 
 def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:
@@ -37,20 +32,6 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, obj
     """The explanations to embed in an exported file, which anyone may read."""
     found = explanation.explanations(run, moments_ns)
     return [item | {"broken_rule": None} for item in found] if secret_of(run) else found
-
-
-def draft(run: Run, who: Who) -> Draft:
-    """The candidate goals, actions and options for a new challenge."""
-    needs_known_bug(run, who)
-    refuse_program(parse(run.document))
-    return drafts.draft(run, who)
-
-
-def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequence[str], actions: Sequence[str], most: int) -> Challenge:
-    """A new challenge whose solution is `run`. Its author can export it, bug included."""
-    needs_known_bug(run, who)
-    refuse_program(parse(run.document))
-    return drafts.challenge_of(run, who, texts, goals, actions, most)
 
 
 def _inheriting(create: Callable[[], Run], source: Run, who: Who) -> Run:

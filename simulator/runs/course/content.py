@@ -2,8 +2,7 @@
 
 from dataclasses import dataclass
 
-from django.utils.translation import get_language
-
+from simulator.reports.language import get_language
 from simulator.scenarios.challenges.library import read_heading
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language, localized_lanes
@@ -68,13 +67,16 @@ def scenario_keys() -> dict[str, list[str]]:
 def term(key: str) -> Term:
     """The glossary entry of a concept."""
     concept = concepts()[key]
-    own, other = in_language(concept.terms, _language()), in_language(concept.terms, "en" if _language().startswith("zh") else "zh-hans")
+    own, other = (
+        in_language(concept.terms, get_language()),
+        in_language(concept.terms, "en" if get_language().startswith("zh") else "zh-hans"),
+    )
     return Term(
         key,
         own[0],
         other[0] if other[0] != own[0] else "",
         (*own[1:], *other[1:]),
-        in_language(concept.definition, _language()),
+        in_language(concept.definition, get_language()),
         library.chapter_keys()[key],
     )
 
@@ -84,36 +86,36 @@ def listed(key: str) -> Entry | Term:
     if key not in exercises():
         return term(key)
     found = exercises()[key].page
-    return Entry(key, in_language(found.title, _language()), in_language(found.task, _language()))
+    return Entry(key, in_language(found.title, get_language()), in_language(found.task, get_language()))
 
 
 def chapter(key: str) -> Entry:
     """A chapter's title and learning goal."""
     found = library.chapters()[key]
-    return Entry(key, in_language(found.title, _language()), in_language(found.goal, _language()))
+    return Entry(key, in_language(found.title, get_language()), in_language(found.goal, get_language()))
 
 
 def scenario(key: str) -> Entry:
     """A built-in scenario's title and summary."""
     found = builtin_named(key)
-    return Entry(key, in_language(found.title, _language()), in_language(found.summary, _language()) or "")
+    return Entry(key, in_language(found.title, get_language()), in_language(found.summary, get_language()) or "")
 
 
 def challenge(key: str) -> Entry:
     """A built-in challenge's title and task."""
     title, task = read_heading(key)
-    return Entry(key, in_language(title, _language()), in_language(task, _language()))
+    return Entry(key, in_language(title, get_language()), in_language(task, get_language()))
 
 
 def page(key: str) -> Page:
     """The page of a concept."""
     found = library.page(key)
     asked = found.question
-    texts = {name: in_language(getattr(asked, name), _language()) for name in ("caption", "ask", "context", "explanation")}
+    texts = {name: in_language(getattr(asked, name), get_language()) for name in ("caption", "ask", "context", "explanation")}
     question = {
         **asked.model_dump(include={"from_ns", "pause_ns", "until_ns", "answer"}),
         **texts,
-        "choices": [{"key": choice.key, "label": in_language(choice.label, _language())} for choice in asked.choices],
+        "choices": [{"key": choice.key, "label": in_language(choice.label, get_language())} for choice in asked.choices],
     }
     return Page(
         term(key),
@@ -129,8 +131,4 @@ def page(key: str) -> Page:
 def question_lanes(key: str) -> list[dict[str, object]]:
     """The lanes of a concept's question as {"title", "config"}; empty if it shows the scenario as it is."""
     question = library.page(key).question
-    return localized_lanes(question.resolved_lanes(builtin_named(question.scenario).compare), _language())
-
-
-def _language() -> str:
-    return get_language() or "en"
+    return localized_lanes(question.resolved_lanes(builtin_named(question.scenario).compare), get_language())

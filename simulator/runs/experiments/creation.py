@@ -18,7 +18,8 @@ from simulator.runs.owners.owned import Visibility
 from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.recompute import came_from
-from simulator.runs.studies.admission import Fields, admit, allow_events, check_duration, load_fitting_inputs
+from simulator.runs.scheduling.admission import check_duration
+from simulator.runs.studies.admission import Fields, admit, allow_events, load_fitting_inputs
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.experiment import plan as experiments
 from simulator.studies.experiment.axes import CELLS_AT_MOST, options

@@ -9,7 +9,6 @@ from simulator.runs.access import Who, can_change
 from simulator.studies.experiment.exports.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.studies.stores.opening import name_task_study
-from simulator.studies.experiment.exports.presentation import axes_json  # noqa: F401
 from simulator.studies.experiment.exports.presentation import answer_of, results_json, settings_json, whole_cell_json
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell

@@ -5,9 +5,8 @@ from uuid import UUID
 
 from simulator.engine.words import N_
 from simulator.histories.files import texts
-from simulator.histories.uploads import NO_HINTS, Hints, UploadedHistory, histories
-from simulator.histories.verdicts import checked, histories_in, require_history, verdicts_of
-from simulator.judges.consistency.history import History, of_rows
+from simulator.histories.uploads import NO_HINTS, Hints, Text, histories
+from simulator.histories.verdicts import checked, require_history, verdicts_of
 from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
@@ -27,7 +26,7 @@ _kept: SingleFlight[UUID, JsonObject] = SingleFlight(KEPT)
 
 def judge_text(text: str, models: Sequence[str] = (), said: Hints = NO_HINTS) -> list[JsonObject]:
     """Each history in `text` as JSON, with its verdicts. Raises Mistake if there is none, or if they are too large."""
-    return web_jobs.call(_judge_text, text, models, said)
+    return web_jobs.call(_judge, [Text("", text)], models, said)
 
 
 def judge_file(content: bytes, models: Sequence[str] = (), said: Hints = NO_HINTS) -> list[JsonObject]:
@@ -35,15 +34,12 @@ def judge_file(content: bytes, models: Sequence[str] = (), said: Hints = NO_HINT
     return web_jobs.call(_judge_file, content, models, said)
 
 
-def _judge_text(text: str, models: Sequence[str], said: Hints) -> list[JsonObject]:
-    return _judge(histories_in(text, said), models)
-
-
 def _judge_file(content: bytes, models: Sequence[str], said: Hints) -> list[JsonObject]:
-    return _judge(histories(texts(content), said), models)
+    return _judge(texts(content), models, said)
 
 
-def _judge(found: list[UploadedHistory], models: Sequence[str]) -> list[JsonObject]:
+def _judge(uploaded: list[Text], models: Sequence[str], said: Hints) -> list[JsonObject]:
+    found = histories(uploaded, said)
     if len(found) > HISTORIES_AT_MOST:
         template = N_("Too many histories to check at once: {count:,} (the limit is {most:,}).")
         raise Mistake("history", Phrase(template, count=len(found), most=HISTORIES_AT_MOST), status=413)
@@ -63,11 +59,6 @@ def verdicts(run: Run) -> JsonObject:
 def has_cached_verdicts(run_id: UUID) -> bool:
     """Whether this process has the verdicts of that run, or is computing them."""
     return run_id in _kept
-
-
-def prepare(run: Run) -> History:
-    """The history in the stored segments of `run`, whichever engine computed them."""
-    return of_rows(operations(run))
 
 
 def _verdicts(run_id: UUID) -> JsonObject:

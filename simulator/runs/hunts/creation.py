@@ -8,14 +8,14 @@ from simulator.engine.words import N_
 from simulator.studies.hunt.verdict import Search, action_words, hunt_report
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_change
-from simulator.runs.scheduling.admission import needs_to_fit
+from simulator.runs.scheduling.admission import check_duration, needs_to_fit
 from simulator.histories.verdicts import TITLES
 from simulator.runs.models import Hunt, Scenario
 from simulator.custom_systems.folder import check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.rendering.told import in_language, said, told
 from simulator.runs.scheduling.workers import unattended
-from simulator.runs.studies.admission import Fields, admit, check_duration
+from simulator.runs.studies.admission import Fields, admit
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.studies.hunt import search as hunting
 from simulator.studies.hunt.request import SEEDS

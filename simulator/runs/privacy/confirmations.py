@@ -69,23 +69,16 @@ def account_deletion_warnings(user: AbstractBaseUser, who: Who) -> list[Phrase]:
     branches = Run.objects.filter(parent__owner=user).exclude(owner=user).count()
     recordings = Recording.objects.filter(owner=user).defer("arrays")
     names = _named([item for recording in recordings for item in _replaying(recording) if item.owner_id != user.pk], who)
-    return [
-        *(Phrase(N_("{things}: {count}"), things=capfirst(items), count=count) for items, count in counts.items() if count),
-        *([Phrase(N_("Branches created by other users: {count}. They will be kept."), count=branches)] if branches else []),
-        *(
-            [
-                Phrase(
-                    N_(
-                        "Items owned by other users depend on this account's recordings: {names}. These items will be kept, but branching, "
-                        "event explanations and full exports will no longer be available for them."
-                    ),
-                    names=names,
-                )
-            ]
-            if names
-            else []
-        ),
-    ]
+    warnings = [Phrase(N_("{things}: {count}"), things=capfirst(items), count=count) for items, count in counts.items() if count]
+    if branches:
+        warnings.append(Phrase(N_("Branches created by other users: {count}. They will be kept."), count=branches))
+    if names:
+        sentence = N_(
+            "Items owned by other users depend on this account's recordings: {names}. These items will be kept, but branching, "
+            "event explanations and full exports will no longer be available for them."
+        )
+        warnings.append(Phrase(sentence, names=names))
+    return warnings
 
 
 def sharing_warning(item: Owned, visibility: str) -> Phrase | None:

@@ -6,7 +6,7 @@ import orjson
 from django.db.models import F
 
 from simulator.runs.models import Comparison, Recording
-from simulator.runs.owners.owned import Owned, Visibility
+from simulator.runs.owners.owned import Owned
 
 
 def recording_keys(item: Owned) -> list[str]:
@@ -41,11 +41,6 @@ def recordings_of(item: Owned) -> list[Recording]:
 def _with_endpoints(keys: list[str]) -> list[Recording]:
     rows = Recording.objects.filter(key__in=keys).only("key", "name", "owner", "session_key", "visibility")
     return list(rows.annotate(listed=F("figures__reading__endpoints")))
-
-
-def private_recordings(item: Owned) -> list[Recording]:
-    """The private ones among those recordings, regardless of owner."""
-    return [row for row in recordings_of(item) if row.visibility == Visibility.PRIVATE]
 
 
 def with_parts(item: Owned) -> list[Owned]:

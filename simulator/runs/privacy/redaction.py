@@ -17,9 +17,9 @@ from simulator.challenges.hidden_bug import HIDDEN_BUG, WOULD_REVEAL
 from simulator.runs import Mistake
 from simulator.runs.access import Who, can_see
 from simulator.runs.challenges.secret import hides_bug
-from simulator.runs.models import Recording, Run, Scenario
-from simulator.runs.owners.owned import Owned
-from simulator.runs.privacy.private_sources import named_endpoints, private_recordings, recording_keys, recordings_of, server_hashes
+from simulator.runs.models import Run, Scenario
+from simulator.runs.owners.owned import Owned, Visibility
+from simulator.runs.privacy.private_sources import named_endpoints, recording_keys, recordings_of, server_hashes
 from simulator.runs.program_runs.storage import is_recorded
 
 Value = TypeVar("Value")
@@ -96,10 +96,8 @@ def hidden_from(item: Owned, who: Who) -> Hidden:
     bug, rows = isinstance(item, Run) and hides_bug(item, who), recordings_of(item)
     if who.role == "staff":
         return Hidden()
-    names = hidden_names(item, who)
     orphaned = _is_orphaned(item, who)
-    if orphaned:
-        names = _replay_names(item)
+    names = _replay_names(item) if orphaned else _hidden_names(item, who)
     is_importer = any(map(who.made, rows)) or not (rows or orphaned)
     hashes = () if is_importer else tuple(server_hashes(item))  # sharing a log does not share its addresses
     if not orphaned and all(can_see(who, row) for row in rows):
@@ -110,12 +108,12 @@ def hidden_from(item: Owned, who: Who) -> Hidden:
     return Hidden(tuple(names), tuple(endpoints), bug, tuple(recordings), hashes)
 
 
-def hidden_names(item: Owned, who: Who) -> list[str]:
-    """Other users' names for the private recordings that `item` replays, longest first. Empty for staff.
+def _hidden_names(item: Owned, who: Who) -> list[str]:
+    """Other users' names for the private recordings that `item` replays, longest first.
 
     A user with the same requests can branch another user's run, but does not learn its recording's name.
     """
-    named: list[Recording] = [] if who.role == "staff" else private_recordings(item)
+    named = [row for row in recordings_of(item) if row.visibility == Visibility.PRIVATE]
     own = {row.name for row in named if who.made(row)}
     names = {part for row in named if row.name not in own for part in (row.name, row.name[:IN_TITLES]) if part}
     return sorted(names, key=lambda name: (-len(name), name))

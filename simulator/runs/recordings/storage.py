@@ -4,26 +4,21 @@ from __future__ import annotations
 
 from contextlib import suppress
 from functools import lru_cache
-from typing import BinaryIO
 
-from django.db import transaction
 from django.utils.translation import gettext
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.runs import Mistake
-from simulator.runs.access import Who, can_see, mine, needs_create
+from simulator.runs.access import Who, can_see
 from simulator.runs.jobs import web_jobs
-from simulator.runs.models import Recording, Scenario
+from simulator.runs.models import Recording
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
-from simulator.runs.owners.quota import needs_quota
 from simulator.runs.recordings.fits import Copy, find_copies, select_copies
-from simulator.runs.recordings.proxy_config import LogSetup, report_for
-from simulator.runs.shelf import save_scenario
 from simulator.scenarios.mistake import kept
-from simulator.importers.deferred import logs, proxies
-from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.importers.deferred import logs
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.recordings.recording import Recording as Requests  # a run needs no importer
 
 KEPT_LOADED = 4
@@ -35,36 +30,6 @@ SMALL_ROWS = 200_000
 def formats_of_logs() -> dict[str, str]:
     """The formats that are read, as people call them."""
     return {form: gettext(title) for form, title in logs.formats().items()}
-
-
-def preview_recording(file: BinaryIO, filename: str, mapping: dict | None, who: Who, servers: int | None = None,
-                      setup: LogSetup = LogSetup()) -> dict:
-    """What `file` holds when read by `mapping` (None: as it seems), as JSON, without keeping it. servers: how many there are today."""
-    needs_create(who)
-    current, proxy = setup.read()
-    found = logs.preview(file, filename, mapping, _limits(who), servers, current)
-    return found.document(gettext) | ({"proxy": report_for(_replay(found.recording, proxy))} if proxy else {})
-
-
-def store_replay(file: BinaryIO, filename: str, mapping: dict | None, name: str, who: Who, visibility: str, servers: int | None,
-                 setup: LogSetup) -> tuple[Recording, Scenario | None]:
-    """Read `file` by `mapping` and keep what it holds, with a Scenario that replays it. servers: how many there are today.
-
-    The same content twice is one Recording. A log that is imported again with a setup gets the new fit and a Scenario for it.
-    """
-    needs_create(who)
-    needs_quota(who)
-    current, proxy = setup.read()
-    read = logs.read(file, name or filename, mapping, _limits(who), servers, current)
-    document = parse(_replay(read, proxy)).document()
-    replays = mine(who, Scenario.objects.filter(document__icontains=read.key)).order_by("-created")
-    with transaction.atomic():
-        known = any(who.made(row) for row in Recording.objects.defer("arrays").filter(key=read.key))
-        if known and not servers and setup == LogSetup():
-            return keep(read, who, visibility), replays.first()
-        same = next((row for row in replays if row.document == document), None)
-        scenario = same or save_scenario(document, who, visibility=visibility, confirmed=True)
-        return keep(read, who, visibility, refit=True), scenario
 
 
 def keep(read: Requests, who: Who, visibility: str = Visibility.PRIVATE, refit: bool = False) -> Recording:
@@ -169,12 +134,3 @@ def load_copies(copies: dict[str, Copy]) -> dict[str, Requests]:
 def _loaded(key: str, copy: Copy) -> Requests:
     # The row and its fit identify the content, so the cached value never goes stale.
     return Requests.from_bytes(bytes(Recording.objects.get(pk=copy.pk, key=key).arrays))
-
-
-def _replay(recording: Requests, proxy: proxies.ProxySetup | None) -> dict:
-    """The Scenario that replays `recording`, behind the user's proxy if they gave its configuration."""
-    return proxies.apply(proxy, logs.scenario(recording), recording) if proxy else logs.replay(recording)
-
-
-def _limits(who: Who) -> logs.Limits:
-    return logs.Limits(max_bytes=who.budget.upload_bytes)

@@ -6,18 +6,22 @@ from collections.abc import Callable
 from io import BytesIO
 from typing import TYPE_CHECKING, BinaryIO, TypeVar, TypeVarTuple
 
+from django.db import transaction
 from django.utils.translation import gettext
 
 from simulator.engine.words import N_
-from simulator.importers.deferred import detection
+from simulator.importers.deferred import detection, logs, proxies
 from simulator.inputs.architectures import WRONG_ENDPOINT, read_architecture, with_remarks
 from simulator.runs import Mistake
-from simulator.runs.access import Who, needs_create
+from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
-from simulator.runs.recordings import proxy_config, storage
+from simulator.runs.owners.quota import needs_quota
+from simulator.runs.recordings import proxy_config
 from simulator.runs.recordings.proxy_config import LogSetup
+from simulator.runs.recordings.storage import keep
 from simulator.runs.shelf import save_scenario
+from simulator.scenarios.document import parse
 
 if TYPE_CHECKING:
     from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads
@@ -50,7 +54,10 @@ Arguments = TypeVarTuple("Arguments")
 def preview_recording(
     file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who, servers: int | None = None, setup: LogSetup = NO_SETUP
 ) -> dict[str, object]:
-    """Like storage.preview_recording. For a file of another kind, `send_to` names the endpoint to use instead."""
+    """What `file` holds when it is read by `mapping` (None: as it seems), without storing it. servers: how many there are today.
+
+    For a file of another kind, `send_to` names the endpoint to use instead.
+    """
     needs_create(who)
     return _read(_preview, file, filename, mapping, who, servers, setup)
 
@@ -68,7 +75,9 @@ def _preview(
             "warnings": [gettext(_NO_LOG[kind])],
             "send_to": proxy_config.ADDRESS if kind == PROXY_CONFIG else ADDRESS,
         }
-    return storage.preview_recording(file, filename, mapping, who, servers, setup)
+    current, proxy = setup.read()
+    found = logs.preview(file, filename, mapping, logs.Limits(max_bytes=who.budget.upload_bytes), servers, current)
+    return found.document(gettext) | ({"proxy": proxy_config.report_for(_replay(found.recording, proxy))} if proxy else {})
 
 
 def store_replay(
@@ -83,6 +92,7 @@ def store_replay(
 ) -> tuple[Recording, str | None]:
     """Store a log. Returns it with the key of the scenario that replays it on `setup`, or None if the user has deleted that.
 
+    The same content twice is one recording. A log that is imported again with a setup gets the new fit and a scenario for it.
     Raises Mistake (415) for a file of another kind.
     """
     pk, key = _read(_stored, file, filename, mapping, name, who, visibility, servers, setup)
@@ -127,8 +137,24 @@ def _stored(
 ) -> tuple[int, str | None]:
     if kind := _other_kind(file, filename, mapping):
         raise Mistake("file", _NO_LOG[kind], status=415)
-    recording, scenario = storage.store_replay(file, filename, mapping, name, who, visibility, servers, setup)
-    return recording.pk, scenario.key if scenario else None
+    needs_create(who)
+    needs_quota(who)
+    current, proxy = setup.read()
+    read = logs.read(file, name or filename, mapping, logs.Limits(max_bytes=who.budget.upload_bytes), servers, current)
+    document = parse(_replay(read, proxy)).document()
+    replays = mine(who, Scenario.objects.filter(document__icontains=read.key)).order_by("-created")
+    with transaction.atomic():
+        known = any(who.made(row) for row in Recording.objects.defer("arrays").filter(key=read.key))
+        if known and not servers and setup == NO_SETUP:
+            return keep(read, who, visibility).pk, replays.values_list("key", flat=True).first()
+        same = next((row for row in replays if row.document == document), None)
+        scenario = same or save_scenario(document, who, visibility=visibility, confirmed=True)
+        return keep(read, who, visibility, refit=True).pk, scenario.key
+
+
+def _replay(recording: logs.Recording, proxy: proxies.ProxySetup | None) -> dict[str, object]:
+    """The scenario that replays `recording`, behind the user's proxy if they gave its configuration."""
+    return dict(proxies.apply(proxy, logs.scenario(recording), recording) if proxy else logs.replay(recording))
 
 
 def _read(function: Callable[[BinaryIO, *Arguments], T], file: BinaryIO, *arguments: *Arguments) -> T:

@@ -8,14 +8,13 @@ from django.db import transaction
 from django.utils import timezone
 
 from simulator.engine.action import Action
-from simulator.engine.clock import S
 from simulator.engine.simulation import plan
 from simulator.engine.words import N_
 from simulator.routes.runs import MAX_LANES, check_journal_length, check_lane_number
 from simulator.runs import Mistake, Phrase, plain_sql
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_see, needs_change, needs_create
-from simulator.runs.scheduling.admission import needs_to_fit
+from simulator.runs.scheduling.admission import check_duration, needs_to_fit
 from simulator.runs.announce import announce
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
@@ -40,7 +39,6 @@ from simulator.scenarios.stored_documents import parse_stored
 if TYPE_CHECKING:
     from simulator.maelstrom.recording import ProgramRecording
 
-LANES_AT_MOST = MAX_LANES
 
 OVER_BUDGET = {
     "traffic": N_("The scenario needs about {count:,} requests, but your quota is {most:,} events per run. Reduce the rate or "
@@ -65,7 +63,7 @@ def create_run(document: dict, who: Who, seed: int | None = None, scenario: Scen
 def create_replay(document: ScenarioDocument, recording: "ProgramRecording", who: Who, older: dict | None = None) -> Run:
     """A new Run that replays a program, queued. `document` is the run that `recording` recorded."""
     needs_create(who)
-    _check_duration(document, who)
+    check_duration(document, who)
     run = _unsaved(document.document(), document.duration_ns, who, recording.header.seed, [], older=older)
     with transaction.atomic():
         _begin_all([run], who)
@@ -115,8 +113,8 @@ def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Sce
     needs_create(who)
     whole = parse(document)
     refuse_program(whole)
-    if not 2 <= len(lanes) <= LANES_AT_MOST:
-        raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=LANES_AT_MOST))
+    if not 2 <= len(lanes) <= MAX_LANES:
+        raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=MAX_LANES))
     setups = ((lane["title"], with_config(whole, lane["config"], f"lanes.{number}.config")) for number, lane in enumerate(lanes))
     return compare_setups(whole, setups, who, scenario, seed, visibility)
 
@@ -178,7 +176,6 @@ def _changed_lane(lanes: Sequence[Run], change: LaneChange, number: int, compari
 
 
 def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Comparison | None = None) -> Run:
-    needs_create(who)
     if not can_see(who, parent):
         raise Mistake("run", N_("Run not found."), status=404)
     document = parse_stored(parent.document)
@@ -243,16 +240,9 @@ def _unsaved(document: dict, duration_ns: int, who: Who, seed: int, journal: lis
         lease_until=lease(), **who.marks(), **fields)
 
 
-def _check_duration(document: ScenarioDocument, who: Who) -> None:
-    budget = who.budget
-    if document.duration_ns > budget.simulated_s * S:
-        sentence = N_("duration_s exceeds your limit of {most:,}.")
-        raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
-
-
 def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> None:
     refuse_program(document)
-    _check_duration(document, who)
+    check_duration(document, who)
     web_jobs.call(_check_estimate, document, journal, who, small=not has_large_inputs(document))
 
 

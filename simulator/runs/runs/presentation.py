@@ -54,9 +54,7 @@ def stored_payloads(run: Run) -> Iterator[bytes]:
 def operations(run: Run) -> list[JsonObject]:
     """Every client operation in the stored segments, in the order of invocation."""
     found: dict[int, JsonObject] = {}
-    for number in range(run.segment_count):
-        payload = segment_payload(run, number)
-        assert payload is not None, "the run was deleted while it was being read"
+    for payload in stored_payloads(run):
         found |= {row["id"]: row for row in codec.table(payload, "operations")}
     return [found[id] for id in sorted(found)]
 

@@ -6,7 +6,7 @@ Segments that no other run shares are deleted with their last holder.
 from functools import partial
 
 from simulator.runs.models import Loan, Run, Segment
-from simulator.runs.runs.lineage import part, replaced, spans
+from simulator.runs.runs.lineage import replaced, spans
 from simulator.runs.runs.sharing import borrow, release
 
 
@@ -32,7 +32,7 @@ def hand_over(run: Run) -> None:
             Segment.objects.filter(run=run, **numbers).update(run=heir)
     Loan.objects.filter(holder=run).delete()
     for user in users:
-        user.lineage = replaced(user.lineage, name, part(own, 0))
+        user.lineage = replaced(user.lineage, name, own)
         user.save(update_fields=["lineage"])
         borrow(user)
 

@@ -8,7 +8,6 @@ another user's if no worker has begun that one, because it is then computed afte
 """
 
 import math
-from collections.abc import Iterable
 from datetime import datetime
 from functools import partial
 from uuid import UUID
@@ -138,10 +137,6 @@ def _requeue(left: QuerySet) -> None:
     found = list(left.values_list("pk", flat=True))
     # Without its key nobody follows it: its lineage still ends at the former leader.
     Run.objects.filter(pk__in=found).update(state=State.QUEUED, follows=None, trace_key=None, lease_until=lease())
-    _queue(found)
-
-
-def _queue(found: Iterable[UUID]) -> None:
     for key in found:
         transaction.on_commit(partial(task_queue.queue, key))
 

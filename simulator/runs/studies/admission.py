@@ -6,21 +6,18 @@ from functools import partial
 from typing import cast
 
 from django.db import IntegrityError, transaction
-from django.utils import timezone
 
 from simulator.custom_systems.folder import check_loadable, engine_of
-from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_change, needs_create
-from simulator.runs.announce import announce
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.disk.space import needs_space
 from simulator.runs.models import UNFINISHED, Hunt, State, StudyRow
 from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.scheduling import task_queue
-from simulator.runs.scheduling.admission import needs_to_fit
-from simulator.runs.scheduling.leased_work import lease
+from simulator.runs.scheduling.admission import check_duration, needs_to_fit
+from simulator.runs.scheduling.leased_work import finish_study, lease
 from simulator.runs.studies import stages
 from simulator.runs.studies.stores.opening import StoredInputs, open_store
 from simulator.runs.studies.stores.store import RowT
@@ -62,10 +59,8 @@ def admit(model: type[RowT], who: Who, attempt: Attempt | None, plan: Callable[[
 def cancel_study(row: StudyRow, who: Who) -> None:
     """Stop computing, and keep the results so far. It has no effect on a finished study."""
     needs_change(who, row)
-    stopped = type(row).objects.filter(pk=row.pk, state__in=UNFINISHED).update(state=State.CANCELLED, finished=timezone.now())
-    row.refresh_from_db()
-    if stopped:
-        announce(row.pk, row.progress, str(State.CANCELLED))
+    finish_study(row, State.CANCELLED)
+    row.refresh_from_db()  # it may have ended meanwhile
 
 
 def allow_events(requests: float) -> int:
@@ -78,13 +73,6 @@ def check_runnable(document: ScenarioDocument, who: Who) -> Inputs:
     check_loadable(document.document())
     check_duration(document, who)
     return load_fitting_inputs(who, document)
-
-
-def check_duration(document: ScenarioDocument, who: Who) -> None:
-    """Raises Mistake (413) if a run is longer than `who` may simulate."""
-    most = who.budget.simulated_s
-    if document.duration_ns > most * S:
-        raise Mistake("duration_s", Phrase(N_("duration_s exceeds your limit of {most:,}."), most=most), status=413)
 
 
 def load_fitting_inputs(who: Who, document: ScenarioDocument) -> Inputs:

@@ -14,7 +14,7 @@ from simulator.challenges.types import OptionJson
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.challenges.attempts import option_of
-from simulator.runs.challenges.guarded import challenge_of
+from simulator.runs.challenges.drafts import challenge_of
 from simulator.runs.challenges.repository import save_challenge
 from simulator.runs.models import Challenge, Run
 from simulator.scenarios.typed_numbers import read_field

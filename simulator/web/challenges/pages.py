@@ -30,11 +30,11 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from simulator.challenges.presentation import lesson
 from simulator.runs import Mistake, access
 from simulator.runs.access import Who
-from simulator.runs.challenges import attempts, guarded
-from simulator.runs.challenges.presentation import lesson
-from simulator.runs.challenges.repository import change_challenge, delete_challenge
+from simulator.runs.challenges import attempts, drafts
+from simulator.runs.challenges.repository import change_challenge, delete_challenge, parsed
 from simulator.runs.challenges.submissions import create_assignment, delete_assignment, own_submissions
 from simulator.runs.models import Assignment, Challenge
 from simulator.web import lookup
@@ -97,7 +97,7 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
             "challenge": {
                 **shown,
                 "solved": solved,
-                "lesson": lesson(row) if solved else "",
+                "lesson": lesson(parsed(row)) if solved else "",
                 "exported": access.can_change(who, row),
             },
             "assignment": assignment and presentation.brief(assignment, who),
@@ -125,7 +125,7 @@ def new(request: HttpRequest) -> HttpResponse:
         except Mistake as error:
             context |= {"refused": describe_refusal(error, form.label_fields()), "typed": request.POST}
     if run is not None:
-        context["draft"] = guarded.draft(run, who)
+        context["draft"] = drafts.draft(run, who)
         context["ticked"] = request.POST.getlist("goal") if request.method == "POST" else None
     return render(request, "challenge_new.html", context, status=400 if "refused" in context else 200)
 

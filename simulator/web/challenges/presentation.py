@@ -9,12 +9,14 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop as N_
 
+from simulator.challenges.presentation import action_kinds
 from simulator.challenges.types import ChallengeJson
 from simulator.rendering import told
 from simulator.runs import Mistake, access
 from simulator.runs.access import Who
 from simulator.runs.challenges import attempts, submissions
-from simulator.runs.challenges.presentation import action_kinds, challenge_json
+from simulator.runs.challenges.presentation import challenge_json
+from simulator.runs.challenges.repository import parsed
 from simulator.runs.challenges.secret import attempt_of, hides_bug
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
 from simulator.web.course.next_step import after_solving
@@ -128,7 +130,7 @@ def attempt_json(run: Run, who: Who) -> dict[str, object] | None:
         "run": str(run.pk),
         "own": who.made(run),
         "course": after_solving(attempt.challenge, who),
-        **action_kinds(attempt.challenge),
+        **action_kinds(parsed(attempt.challenge)),
     }
 
 
