@@ -155,11 +155,14 @@ def _unfinished(student: Client) -> dict:
     with patch.object(app, "send_task"):
         ids = [post(student, "/api/runs/", {"document": document})["id"] for document in documents]
 
-    def stop() -> None:
+    flush = worker.Store.flush
+
+    def flush_and_stop(store: worker.Store) -> None:
+        flush(store)
         if Run.objects.get(pk=ids[0]).segment_count >= 10:
             raise WorkCancelled
 
-    with patch.object(worker, "BATCH_S", -1):
-        worker.execute(ids[0], "a-worker-that-was-stopped", alone=False, between=stop)
+    with patch.object(worker, "BATCH_S", -1), patch.object(worker.Store, "flush", flush_and_stop):
+        worker.execute(ids[0], "a-worker-that-was-stopped", alone=False)
     assert [Run.objects.get(pk=id).state for id in ids] == ["running", "queued"]
     return {"unfinished_of_student": ids, "unfinished_digests": [simulate(parse(document))["digest"] for document in documents]}

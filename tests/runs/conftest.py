@@ -55,7 +55,7 @@ def announced(monkeypatch, request):
     """What was announced, (run id, segments, state), except to tests with a Valkey of their own."""
     said = []
     if "valkey" not in request.fixturenames:
-        for module in ("scheduling.leased_work", "runs.worker", "runs.creation", "studies.admission", "studies.worker"):
+        for module in ("scheduling.leased_work", "runs.worker", "runs.creation", "studies.worker"):
             monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: said.append(what))
     return said
 

@@ -20,6 +20,7 @@ from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.stage.systems import strategy_titles
 from tests.own_folder import example, opened
+from tests.runs.batches import execute_with_hook
 from tests.runs.conftest import DOCUMENT
 
 pytestmark = pytest.mark.slow
@@ -176,7 +177,7 @@ def test_infinite_loop_in_handler_is_stopped(own, who, monkeypatch):
 @pytest.mark.django_db
 def test_unfinished_run_restarts_after_code_change(own, who):
     run = create_run(SCENARIO, who)
-    execute(run.pk, "a task", between=stopped)
+    execute_with_hook(run.pk, "a task", after_batch=stopped)
     run.refresh_from_db()
     assert run.unfinished and run.segment_count
     own.save("token_ring.py", RING.replace("quantity(20.0,", "quantity(7.0,"))

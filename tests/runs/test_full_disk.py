@@ -22,6 +22,7 @@ from simulator.runs.models import Run, Segment, State
 from simulator.runs.runs import worker
 from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import leased_work
+from tests.runs.batches import execute_with_hook
 from tests.runs.conftest import DOCUMENT, PROTOCOL
 from tests.runs.simulated_disk import RESERVE, leave, small_disk  # noqa: F401
 from tests.runs.study_steps import step_experiment, step_hunt
@@ -191,7 +192,7 @@ def test_run_ends_with_its_followers_and_keeps_its_segments(db, who, leave, monk
             raise OperationalError(FULL)
         leave(0.7)
 
-    worker.execute(leader.pk, "task", alone=False, between=fill_the_disk)
+    execute_with_hook(leader.pk, "task", alone=False, after_batch=fill_the_disk)
     assert [(run.state, told(run.error), run.segment_count) for run in Run.objects.all()] == [(State.FAILED, space.STOPPED, 1)] * 2
 
 
@@ -205,7 +206,7 @@ def test_run_waits_for_space_with_its_lease_and_stores_nothing_meanwhile(db, who
         leave(0.7 if len(seen) < 3 else 1)
 
     monkeypatch.setattr(space, "sleep", sleep)
-    worker.execute(run.pk, "task", between=lambda: seen or leave(0.7))
+    execute_with_hook(run.pk, "task", after_batch=lambda: seen or leave(0.7))
     counts, leases = zip(*seen, strict=True)
     assert counts == (1, 1, 1) and leases[0] < leases[1] < leases[2]
     assert Run.objects.get().state == State.DONE

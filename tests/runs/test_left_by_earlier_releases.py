@@ -9,9 +9,9 @@ from django.core.management import call_command
 from simulator.runs import tasks
 from simulator.runs.models import Run, Segment
 from simulator.runs.owners.retention import delete_precomputed
-from simulator.runs.runs import worker
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.presentation import run_json
+from tests.runs.batches import execute_with_hook
 from tests.runs.stub_runs import DOCUMENT, WHOLE, assert_whole, at_once, quick, work  # noqa: F401
 from tests.runs.test_execute import Killed, kill
 
@@ -54,7 +54,7 @@ def test_precomputed_run_that_staff_have_published_stays(precomputed, queued):
 def test_follower_of_an_unfinished_precomputed_run_completes(precomputed, who, queued):
     leader = precomputed()
     with pytest.raises(Killed):
-        worker.execute(queued.pop(), "task", alone=False, between=kill)
+        execute_with_hook(queued.pop(), "task", alone=False, after_batch=kill)
     follower = create_run(DOCUMENT, who)
     assert follower.follows == leader
     delete_precomputed()

@@ -17,7 +17,7 @@ NAMES = ["=1+1", " @b", "'c"]
 def url(visitor, monkeypatch):
     """An experiment over the name of a request class."""
     monkeypatch.setattr(task_queue, "queue_experiment", lambda *arguments, **named: None)
-    monkeypatch.setattr("simulator.runs.studies.admission.announce", lambda *arguments: None)
+    monkeypatch.setattr("simulator.runs.scheduling.leased_work.announce", lambda *arguments: None)
     made = visitor.post(
         "/api/experiments/",
         {

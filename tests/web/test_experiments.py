@@ -36,7 +36,7 @@ def steps(monkeypatch):
     queued = []
     monkeypatch.setattr(task_queue, "queue_experiment", lambda key, generation, chains=1: queued.append((key, generation)))
     monkeypatch.setattr(leased_work, "STEP_S", 0.2)
-    for module in ("scheduling.leased_work", "studies.admission", "studies.worker"):
+    for module in ("scheduling.leased_work", "studies.worker"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
     return queued
 

@@ -29,7 +29,7 @@ def steps(monkeypatch):
     """Steps of Hunts that wait; nothing is announced."""
     queued = []
     monkeypatch.setattr(task_queue, "queue_hunt", lambda hunt_id, generation, chains=1: queued.append((hunt_id, generation)))
-    for module in ("scheduling.leased_work", "studies.admission", "studies.worker", "runs.worker", "runs.creation"):
+    for module in ("scheduling.leased_work", "studies.worker", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
     return queued
 

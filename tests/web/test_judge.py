@@ -106,7 +106,7 @@ def test_a_run_is_judged_from_its_own_history_once_it_is_done(visitor, monkeypat
     Run.objects.filter(pk=run.pk).update(state=State.DONE)
     answer = visitor.get(f"/api/runs/{run.pk}/verdicts/").json()
     assert [one["model"] for one in answer["verdicts"]] == list(TITLES) and answer["anomalies"]
-    monkeypatch.setattr(verdicts, "prepare", None)
+    monkeypatch.setattr(verdicts, "verdicts_of", None)
     assert visitor.get(f"/api/runs/{run.pk}/verdicts/").json() == answer, "it is not computed twice"
 
 

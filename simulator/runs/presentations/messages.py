@@ -64,6 +64,4 @@ class Lead(BaseModel):
 
 def parse_lead(update: dict[str, object]) -> Lead:
     """Validate a message. Raises Mistake for an invalid field."""
-    found = checked(Lead, loaded(update))
-    assert isinstance(found, Lead)
-    return found
+    return checked(Lead, loaded(update))

@@ -20,11 +20,11 @@ FIRST_BATCHES = 2
 class Turn:
     """One task's turn at a run. Only a worker's job gives way: elsewhere nothing would take the run up again."""
 
-    def __init__(self, run: Run, may_give_way: bool) -> None:
+    def __init__(self, run: Run) -> None:
         self._awaited = max(run.first_segment, (run.branch_at_ns or 0) // run.window_ns)  # an unfinished parent lacks some of the past
         self._in_first_phase = run.segment_count <= self._awaited
         self._batches_of_past = 0
-        self._until = time.monotonic() + SHORT_S if may_give_way and child.inside() else 0.0
+        self._until = time.monotonic() + SHORT_S if child.inside() else 0.0
 
     def ends_after(self, batches: int, segments: int) -> bool:
         """Whether to give way before the other segments, now that this task has stored `batches` and the run has `segments`."""

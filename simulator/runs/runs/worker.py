@@ -65,17 +65,15 @@ EARLY_BATCHES = 20
 BATCH_BYTES = 8 * 1024 * 1024
 
 
-def execute(run_id: UUID, runner: str, alone: bool = True, between: Callable[[], None] | None = None) -> None:
+def execute(run_id: UUID, runner: str, alone: bool = True) -> None:
     """Compute what is missing of a Run and say how it ended. `runner` is the name of this task.
 
-    alone: False where Runs that ask for the same share what is computed. between() is called whenever
-    something has been stored; it may raise Unwanted.
+    alone: False where Runs that ask for the same share what is computed.
     """
-    compute = partial(_compute, between=between) if between else _compute
     run = None if long_runs.must_wait(run_id) else take(run_id, runner, alone)
     if run is not None:
         with ending_on_error(run, partial(_stop, run), _time_is_up()):
-            compute(run)
+            _compute(run)
 
 
 def take(run_id: UUID, runner: str, alone: bool = True) -> Run | None:
@@ -129,8 +127,8 @@ def _shared(run: Run) -> bool:
     return True
 
 
-def _compute(run: Run, between: Callable[[], None] | None = None) -> None:
-    store = Store(run, between)
+def _compute(run: Run) -> None:
+    store = Store(run)
     with store.keep_lease.supervised():
         finish = _computed(run, store)
     finish()
@@ -139,7 +137,7 @@ def _compute(run: Run, between: Callable[[], None] | None = None) -> None:
 def _computed(run: Run, store: "Store") -> Callable[[], None]:
     """Compute and store the Segments; what is returned records how the Run ended."""
     until = time.monotonic() + settings.DISTVIZ_TASK_S
-    turn = Turn(run, may_give_way=store.between is None)
+    turn = Turn(run)
     playing = prepare(run)
     playing.batched = True
     store.keep_lease()
@@ -181,11 +179,11 @@ def _judged(older: dict | None, playing: play.Playing) -> dict | None:
     return older | {"same": playing.digest_of(older["engine_version"], older["config"]) == older["digest"]}
 
 
-def prepare(run: Run, inputs: Mapping[str, object] | None = None) -> play.Playing:
-    """An execution of `run` from its beginning, set up. inputs: its recordings, if they are not in the database."""
+def prepare(run: Run) -> play.Playing:
+    """An execution of `run` from its beginning, set up."""
     check_loadable(run.document)
     document = parse_stored(run.document)
-    inputs = inputs or (program_storage.stored(run) if document.facts.replays_program else inputs_of(document, run))
+    inputs = program_storage.stored(run) if document.facts.replays_program else inputs_of(document, run)
     playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs)
     if run.engine_version != engine_of(run.document) or (run.older and run.older["digest"]):
         playing.spell_as_before()
@@ -246,10 +244,8 @@ def _time_is_up() -> Phrase:
 class Store:
     """Stores Segments in order: the first ones at once, later ones in batches, each batch whole or not at all."""
 
-    def __init__(self, run: Run, between: Callable[[], None] | None = None):
-        """A caller that passes `between` gives way to others by itself, and needs no slot."""
+    def __init__(self, run: Run):
         self.run = run
-        self.between = between
         self.count = run.segment_count
         self.bytes = run.trace_bytes
         self.batches = 0
@@ -257,7 +253,7 @@ class Store:
         self._batch: list[Segment] = []
         self._batch_bytes = 0
         self._flushed = float("-inf")
-        self.keep_lease = LeaseHeartbeat(partial(_extend, run), None if between else partial(long_runs.defer, run))
+        self.keep_lease = LeaseHeartbeat(partial(_extend, run), partial(long_runs.defer, run))
 
     def add(self, segment) -> None:
         """Take a Segment of the engine; store it now or with the next."""
@@ -286,8 +282,6 @@ class Store:
         self.batches += 1
         self.count, self.bytes = self._batch[-1].number + 1, self.bytes + self._batch_bytes
         self._batch, self._batch_bytes, self._flushed = [], 0, time.monotonic()
-        if self.between:
-            self.between()
 
 
 def _store(run: Run, batch: list[Segment], trace_bytes: int) -> None:
