@@ -61,7 +61,7 @@ def test_reserve_of_zero_turns_the_checks_off(small_disk, settings, monkeypatch)
     upkeep.restore_reserve()
     assert (small_disk.folder / "db-reserve").stat().st_size == 0
     small_disk.fill()
-    assert space.has_space(256 * MB)
+    assert space.has_space()
     space.check_running_work(pytest.fail)
     insert(MB)
 
