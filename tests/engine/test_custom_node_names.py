@@ -1,6 +1,5 @@
 """In a strict run, a name in a custom node either works or is rejected with an error that names it."""
 
-from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,12 +15,13 @@ from simulator.engine.properties import Breach, always
 from simulator.engine.protocol import Protocol
 from tests.engine.custom_nodes import METHODS, again, both_modes, refusal, start, survive
 from tests.tools import toys
+from tests.tools.changed_system import changed_system
 
 
 @pytest.mark.parametrize("name", ["Start", "Restart"])
 def test_message_name_clashing_with_engine_handler_is_rejected(name):
     with pytest.raises(NodeError, match=f"The message name {name} clashes with on_{name.lower()}"):
-        again(replace(start().facts, messages=(NamedTuple(name, [("body", int)]),)))
+        again(changed_system(start().facts, messages=(NamedTuple(name, [("body", int)]),)))
 
 
 def test_same_name_properties_are_reported_separately():
@@ -29,7 +29,7 @@ def test_same_name_properties_are_reported_separately():
         always("Few ticks.", watch=("ticks",))(lambda world, most=most: Breach("Many.") if world.node.ticks > most else None)
         for most in (99, 1)
     ]
-    run = again(replace(start().facts, properties=with_distinct_keys(limits)))
+    run = again(changed_system(start().facts, properties=with_distinct_keys(limits)))
     run.advance(5 * MS)
     assert list(run.cluster.telling.breaches) == ["<lambda>_2"]
 

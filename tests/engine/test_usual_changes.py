@@ -10,6 +10,7 @@ from simulator.engine.cluster import Cluster
 from simulator.engine.network import Network, constant
 from simulator.engine.properties import always
 from simulator.engine.setup import Setup
+from simulator.engine.system import Actors, Reporting
 from simulator.engine.trace import Trace
 from simulator.engine.tracing.field_diff import edit
 from simulator.scenarios import play
@@ -21,10 +22,9 @@ FIELDS = ("a", "_b", "c", "d", "e", "late", "later")
 class Facts:
     """The least that a Cluster needs of a System."""
 
-    messages, timers, timed, points = (), ("tick",), (), {}
-
     def __init__(self, role, properties=()):
-        self.properties, self.cache, self.cast = properties, {}, lambda _options: {"node-0": role}
+        self.cache, self.reporting = {}, Reporting()
+        self.actors = Actors(lambda _options: {"node-0": role}, timers=("tick",), properties=properties)
 
 
 def started(role, *properties) -> Cluster:

@@ -10,6 +10,7 @@ from simulator.studies.experiment.plan import planned
 from simulator.studies.experiment.verdict import findings, verdicts
 from tests.studies.experiments import grid, report_of, sized
 from tests.systems.truth import config, scenario
+from tests.tools.changed_system import changed_system
 
 RATES = {"path": "arrivals.rate_per_s", "values": [4.0, 7.0, 20.0]}
 SHORT_QUEUES = config(4.0, [{"count": 10, "queue_limit": 1}], "least_connections")
@@ -59,7 +60,7 @@ def test_slo_attainment_falls_back_to_latencies_without_counters(monkeypatch):
     base = promising(config(4.0, [{"count": 10}]), percentile=0.9, below_ms=1500)
     known, _tail = record(base, 1, 0, {})
     counting = base.facts.experiments.replicate
-    silent = replace(base.facts, replicate=lambda *order: _without(counting(*order), "timely", "asked", "unanswered"))
+    silent = changed_system(base.facts, replicate=lambda *order: _without(counting(*order), "timely", "asked", "unanswered"))
     monkeypatch.setattr(type(base), "facts", property(lambda self: silent))
     found, _tail = record(base, 1, 0, {})
     assert found["within"] == pytest.approx(known["within"], abs=0.02)
