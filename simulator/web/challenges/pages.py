@@ -41,7 +41,6 @@ from simulator.web import lookup
 from simulator.web.challenges import form, presentation
 from simulator.web.form_revision import describe_revision, read_revision
 from simulator.web.page import page
-from simulator.web.pages import data_of
 from simulator.web.refusals import check_commas, describe_refusal
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.throttling import sender
@@ -64,7 +63,6 @@ def challenges(request: HttpRequest) -> HttpResponse:
             **presentation.catalogue(found, request.GET.get("system", "")),
             "solved": sum(item["solved"] for item in found if item["builtin"]),
             "assignments": [presentation.brief(row, who, name) for row in assignments],
-            "page_data": data_of(request),
         },
     )
 
@@ -101,7 +99,6 @@ def challenge(request: HttpRequest, key: str) -> HttpResponse:
                 "exported": access.can_change(who, row),
             },
             "assignment": assignment and presentation.brief(assignment, who),
-            "page_data": data_of(request),
         },
         status=status,
     )
@@ -116,7 +113,7 @@ def new(request: HttpRequest) -> HttpResponse:
     run = lookup.run(request.GET["run"], who) if request.GET.get("run") else None
     if run is not None or request.method == "POST":
         sender(request, who).throttle("heavy")  # drafting and saving both simulate
-    context: dict[str, object] = {"run": run and {"id": str(run.pk), "url": reverse("run", args=[run.pk])}, "page_data": data_of(request)}
+    context: dict[str, object] = {"run": run and {"id": str(run.pk), "url": reverse("run", args=[run.pk])}}
     if request.method == "POST":
         try:
             created = form.create_challenge(request, run, who)
@@ -153,7 +150,6 @@ def assignment_new(request: HttpRequest) -> HttpResponse:
             "picked": picked,
             "refused": refused,
             "typed": request.POST,
-            "page_data": data_of(request),
         },
         status=400 if refused else 200,
     )
@@ -179,7 +175,6 @@ def assignment(request: HttpRequest, id: str) -> HttpResponse:
             "rows": [{"challenge": item, "hand_in": own.get(item["key"])} for item in shown],
             "students": _listed(presentation.students(row, who), shown) if brief["mine"] else None,
             "loopback": on_loopback(request),
-            "page_data": data_of(request),
         },
     )
 
@@ -213,7 +208,6 @@ def edit(request: HttpRequest, key: str) -> HttpResponse:
             "typed": typed,
             "revision": describe_revision(request, row.document),
             "refused": refused,
-            "page_data": data_of(request),
         },
         status=400 if refused else 200,
     )

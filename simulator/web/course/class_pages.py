@@ -44,7 +44,6 @@ from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm, R
 from simulator.web.course.links import ServerLinks
 from simulator.web.form_revision import describe_revision, read_revision
 from simulator.web.page import page
-from simulator.web.pages import data_of
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.throttling import sender
 from simulator.web.who import remembered
@@ -64,7 +63,7 @@ def classes(request: HttpRequest) -> HttpResponse:
     who = remembered(request)
     taught = with_learner_count(access.mine(who, CourseClass.objects.select_related("course")))
     joined = list(dict.fromkeys(membership.course_class for membership in memberships(who)))
-    return render(request, "classes/list.html", {"taught": taught, "joined": joined, "page_data": data_of(request)})
+    return render(request, "classes/list.html", {"taught": taught, "joined": joined})
 
 
 @page("GET", "POST")
@@ -100,7 +99,6 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
             "revision": existing and describe_revision(request, read_fields(existing)),
             "course": course,
             "courses": Course.objects.defer("chapters"),
-            "page_data": data_of(request),
             "course_editor": _course_editor(request, course),
         },
         status=400 if form.errors else 200,
@@ -133,7 +131,6 @@ def course_class(request: HttpRequest, id: UUID) -> HttpResponse:
             "own_programs": program_table.for_learner(row, who) if membership else None,
             "address": request.build_absolute_uri(request.path),
             "loopback": on_loopback(request),
-            "page_data": data_of(request),
         },
     )
 
