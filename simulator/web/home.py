@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from django.contrib.auth.views import redirect_to_login
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -69,7 +70,7 @@ def demonstrate(request: HttpRequest) -> HttpResponse:
     """Open the comparison that the home page plays. With a `server`, that server crashes at `at_ns`, and the stage opens there."""
     who = remembered(request)
     if not who.may_create:
-        return redirect(f"{reverse('login')}?next={reverse('gallery')}")
+        return redirect_to_login(reverse("gallery"))
     server, at = request.POST.get("server", ""), request.POST.get("at_ns", "0")
     most = round(home().demonstration.until_s * S)
     if not at.isdecimal() or len(at) > len(str(most)) or int(at) > most:

@@ -65,7 +65,7 @@ def test_the_playground_opens_its_run_on_the_stage(client):
 def test_a_visitor_of_a_deployment_reads_but_signs_in_for_the_stage(client, settings):
     settings.DISTVIZ_OPEN = False
     assert client.get(PAGE).context["page_data"]["progress"] is None
-    assert client.post(stage_url(0))["Location"].startswith("/accounts/login/?next=%2Flearn%2Flessons%2F")
+    assert client.post(stage_url(0))["Location"].startswith("/accounts/login/?next=/learn/lessons/")
 
 
 def test_unknown_names_are_not_found(client):

@@ -122,4 +122,4 @@ def test_a_listed_scenario_opens_with_the_way_back_to_its_concept(client):
 
 def test_a_visitor_who_may_not_create_runs_is_asked_to_sign_in(client, settings):
     settings.DISTVIZ_OPEN = False
-    assert client.post("/learn/raft/start/")["Location"] == "/accounts/login/?next=%2Flearn%2Fraft%2F"
+    assert client.post("/learn/raft/start/")["Location"] == "/accounts/login/?next=/learn/raft/"

@@ -5,12 +5,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import pairwise
 from pathlib import Path
-from urllib.parse import urlencode
 
+from django.contrib.auth.views import redirect_to_login
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.middleware.gzip import re_accepts_gzip
 from django.shortcuts import redirect
-from django.urls import reverse
 from django.utils.cache import patch_cache_control
 from django.utils.translation import gettext_noop as N_
 
@@ -83,7 +82,7 @@ def start(request: HttpRequest, chapter: str, language: str, index: int) -> Http
     """Open a run of the playground on the stage."""
     who = remembered(request)
     if not who.may_create:
-        return redirect(f"{reverse('login')}?{urlencode({'next': f'{LINKS.lesson(chapter)}#playground'})}")
+        return redirect_to_login(f"{LINKS.lesson(chapter)}#playground")
     with _opened(chapter, language) as found:
         _throttle_build(request, who, found, found.playground)
         built = lesson_cache.built(found)

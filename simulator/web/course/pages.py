@@ -2,6 +2,7 @@
 
 from urllib.parse import urlencode
 
+from django.contrib.auth.views import redirect_to_login
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -71,7 +72,7 @@ def start(request: HttpRequest, key: str) -> HttpResponse:
     """Open the posted `scenario` of the page. Without one, open the live picture's run at the time of its question."""
     who, found = remembered(request), None if key in content.exercise_keys() else content.page(_known(key))
     if not who.may_create:
-        return redirect(f"{reverse('login')}?{urlencode({'next': LINKS.concept(key)})}")
+        return redirect_to_login(LINKS.concept(key))
     chosen = request.POST.get("scenario", "")
     if chosen or found is None:
         if not opens(key, chosen):

@@ -1,8 +1,8 @@
 """The page /draw/: the stage of an architecture that has no run yet. It gets the context of stage.html (pages.py), with no runs."""
 
+from django.contrib.auth.views import redirect_to_login
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
-from django.urls import reverse
+from django.shortcuts import render
 from django.utils.translation import gettext as _
 
 from simulator.web import shown
@@ -19,7 +19,7 @@ SYSTEM = "architecture"
 def draw(request: HttpRequest) -> HttpResponse:
     """An empty canvas. The browser starts a run as soon as the diagram has a request path."""
     if not remembered(request).may_create:
-        return redirect(f"{reverse('login')}?next={reverse('draw')}")
+        return redirect_to_login(request.path)
     data = data_of(
         request,
         runs=[],
