@@ -59,34 +59,15 @@ def unknown(system: str) -> Phrase:
 
 def _file(current: folder.Folder, name: str) -> dict[str, str]:
     file = str((folder.file_of(name) or Path(name)).relative_to(current.path))
+    blank = {"file": file, "title": file, "kernel": "", "run": "", "url": ""}
     system, strategy = current.found.systems.get(name), current.found.strategies.get(name)
     if name in current.found.errors:
-        return {"file": file, "title": file, "about": _("This file cannot be used yet: see above."), "kernel": "", "run": "", "url": ""}
+        return blank | {"about": _("This file cannot be used yet: see above.")}
     if system is not None:
         first = next(key for key, document in current.scenarios.items() if document.system == name)
-        return {
-            "file": file,
-            "title": _(system.title),
-            "about": _(system.summary),
-            "kernel": system.kernel,
-            "run": reverse("scenario", args=[first]),
-            "url": reverse("system", args=[name]),
-        }
+        links = {"run": reverse("scenario", args=[first]), "url": reverse("system", args=[name])}
+        return blank | links | {"title": _(system.title), "about": _(system.summary), "kernel": system.kernel}
     if strategy is not None:
         about = _("A load-balancing strategy, listed in the menus under {family}.").format(family=_(strategy.family))
-        return {
-            "file": file,
-            "title": _(strategy.title),
-            "about": about,
-            "kernel": "traffic",
-            "run": "",
-            "url": reverse("system", args=["load_balancer"]),
-        }
-    return {
-        "file": file,
-        "title": file,
-        "about": _("This file registers neither a system nor a strategy."),
-        "kernel": "",
-        "run": "",
-        "url": "",
-    }
+        return blank | {"title": _(strategy.title), "about": about, "kernel": "traffic", "url": reverse("system", args=["load_balancer"])}
+    return blank | {"about": _("This file registers neither a system nor a strategy.")}

@@ -106,7 +106,7 @@ def test_a_stored_course_stays_as_it_is_until_its_teacher_adds_the_chapter(boss,
     boss.post(
         address, form | {"title": "Stored", "site_default": "on", "chapter": ["security", CHAPTER], f"concepts-{CHAPTER}": ["build-kafka"]}
     )
-    assert after_challenge("login-under-attack", outlines.outline(Who())) == Step("concept", "build-kafka")
+    assert after_challenge("login-under-attack", outlines.outline(Who())).concepts[0] == "build-kafka"
     assert checked_boxes(boss.get(ADD))["chapter"][-1] == CHAPTER
 
 

@@ -5,6 +5,7 @@ import re
 import pytest
 
 from simulator.runs.course import learners
+from simulator.runs.course.outlines import outline
 from simulator.runs.models import Answer, Challenge
 from simulator.scenarios.course import library
 from simulator.web.course.next_step import after_solving
@@ -118,7 +119,7 @@ def test_a_teachers_order_decides_the_first_lesson_and_the_one_after_a_challenge
     assert re.findall(r'data-continue href="(.*?)"', html) == [LESSON.replace(CHAPTER, "consensus")]
     assert "2 steps · about 3 minutes" in html and 'href="/learn/raft/"' in html and 'href="/learn/paxos/"' not in html
     solved = [Challenge(key=library.chapters()[chapter].challenge) for chapter in ("consensus", CHAPTER)]
-    assert [after_solving(challenge, who_of(visitor))["url"] for challenge in solved] == [LESSON, f"/learn/{exercise}/"]
+    assert [after_solving(challenge.key, outline(who_of(visitor)))["url"] for challenge in solved] == [LESSON, f"/learn/{exercise}/"]
 
 
 def test_a_concept_links_to_its_lesson_even_outside_the_course(visitor):

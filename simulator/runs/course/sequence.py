@@ -26,11 +26,11 @@ def opens(concept: str, scenario: str) -> bool:
     return concept in library.chapter_keys() and scenario in (*library.page(concept).scenarios, library.page(concept).question.scenario)
 
 
-def after_challenge(challenge: str, course: Outline) -> Step | None:
-    """The first concept of the chapter after the one that ends in `challenge`. None after the last chapter, or if none ends in it."""
+def after_challenge(challenge: str, course: Outline) -> OutlineChapter | None:
+    """The chapter after the one that ends in `challenge`. None after the last chapter, or if none ends in it."""
     for chapter, following in pairwise(course.chapters):
         if chapter.challenge == challenge:
-            return Step("concept", following.concepts[0])
+            return following
     return None
 
 

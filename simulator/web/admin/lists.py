@@ -21,13 +21,6 @@ def titled(item: Owned) -> str:
     return in_language(getattr(item, "title", None) or item.document["title"])
 
 
-def maker(item: Owned) -> str:
-    """The creator: a username, a visitor without an account, or distviz for precomputed runs."""
-    if item.owner:
-        return item.owner.get_username()
-    return _("a visitor") if item.session_key else "distviz"
-
-
 class Listed(ModelAdmin):
     """A read-only admin that links to each object's page."""
 
@@ -59,8 +52,10 @@ class Listed(ModelAdmin):
 
     @admin.display(description=__("creator"))
     def maker(self, item: Owned) -> str:
-        """The creator's name."""
-        return maker(item)
+        """A username, a visitor without an account, or distviz for precomputed runs."""
+        if item.owner:
+            return item.owner.get_username()
+        return _("a visitor") if item.session_key else "distviz"
 
     @admin.display(description=__("page"))
     def link(self, item: Owned) -> str:

@@ -18,6 +18,7 @@ from simulator.runs.challenges import attempts, submissions
 from simulator.runs.challenges.presentation import challenge_json
 from simulator.runs.challenges.repository import parsed
 from simulator.runs.challenges.secret import attempt_of, hides_bug
+from simulator.runs.course.outlines import outline
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
 from simulator.web.course.next_step import after_solving
 
@@ -129,7 +130,7 @@ def attempt_json(run: Run, who: Who) -> dict[str, object] | None:
         "assignment": attempt.assignment and brief(attempt.assignment, who),
         "run": str(run.pk),
         "own": who.made(run),
-        "course": after_solving(attempt.challenge, who),
+        "course": after_solving(attempt.challenge.key, outline(who)),
         **action_kinds(parsed(attempt.challenge)),
     }
 

@@ -31,6 +31,10 @@ class ServerLinks:
         """The page of a concept or an exercise."""
         return reverse("learn-concept", args=[key])
 
+    def scenario(self, key: str) -> str:
+        """A scenario's form, which a POST runs."""
+        return reverse("scenario", args=[key])
+
     def stage(self, concept: str, _scenario: str) -> str:
         """Opens a scenario from a concept's page. On a server, this is the target of a form."""
         return reverse("learn-start", args=[concept])
@@ -94,9 +98,13 @@ class SiteLinks(ServerLinks):
         """The page of a concept or an exercise."""
         return f"concept-{key}.html"
 
+    def scenario(self, key: str) -> str:
+        """A scenario's stage."""
+        return f"scenario-{key}.html"
+
     def stage(self, _concept: str, scenario: str) -> str:
         """A scenario's stage."""
-        return f"scenario-{scenario}.html"
+        return self.scenario(scenario)
 
     def challenge(self, _key: str) -> str:
         """The page that says how to get a server."""

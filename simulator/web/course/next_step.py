@@ -5,6 +5,7 @@ next        {"title", "url", "kind": "scenario" | "concept" | "challenge", "post
 concept     {"key", "title", "url"} of the concept page named by ?concept=, if it opens the scenario | null
 """
 
+from collections.abc import Callable
 from urllib.parse import urlencode
 
 from django.http import HttpRequest
@@ -16,7 +17,7 @@ from simulator.runs.course import content, outlines
 from simulator.runs.course.lesson_steps import lesson_steps
 from simulator.runs.course.outlines import Outline
 from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
-from simulator.runs.models import Challenge, Scenario
+from simulator.runs.models import Scenario
 from simulator.web.course.links import ServerLinks
 
 
@@ -26,26 +27,29 @@ def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dic
         return {}
     concept = _concept(request, scenario)
     step = next_step(scenario.key, outlines.outline(who), _same_system(scenario), concept)
+    return {"story_of": scenario.key, **describe_offer(step, concept, ServerLinks(), _scenario_title)}
+
+
+def describe_offer(step: Step, concept: str, links: ServerLinks, title_of: Callable[[str], str]) -> dict[str, object]:
+    """`next` and `concept`, on a server or on the static site. `title_of` names a scenario."""
+    if step.kind == "scenario":
+        link = {"title": title_of(step.key), "url": links.scenario(step.key) + _query(step.concept)}
+    elif step.kind == "challenge":
+        link = {"title": content.challenge(step.key).title, "url": links.challenge(step.key)}
+    else:
+        link = _concept_link(step.key, links)
     return {
-        "story_of": scenario.key,
-        "next": {"kind": step.kind, "post": step.kind == "scenario", **_link(step)},
-        "concept": {"key": concept, **_link(Step("concept", concept))} if concept else None,
+        "next": {"kind": step.kind, "post": step.kind == "scenario" and not links.static, **link},
+        "concept": {"key": concept, **_concept_link(concept, links)} if concept else None,
     }
 
 
-def after_solving(challenge: Challenge, who: Who) -> dict[str, str]:
+def after_solving(challenge: str, course: Outline) -> dict[str, str]:
     """Where a solved challenge leads: {"url", "chapter": the title of the next chapter, or "" for the course's overview}."""
-    return after_solving_in(outlines.outline(who), challenge.key)
-
-
-def after_solving_in(course: Outline, challenge: str) -> dict[str, str]:
-    """The same for a given course and the key of a challenge."""
-    step = after_challenge(challenge, course)
-    if step is None:
+    chapter = after_challenge(challenge, course)
+    if chapter is None:
         return {"url": reverse("learn"), "chapter": ""}
-    chapter = next(chapter for chapter in course.chapters if step.key in chapter.concepts)
-    url = ServerLinks().chapter(chapter, lesson_steps(chapter.key))
-    return {"url": url, "chapter": content.chapter(chapter.key).title}
+    return {"url": ServerLinks().chapter(chapter, lesson_steps(chapter.key)), "chapter": content.chapter(chapter.key).title}
 
 
 def concept_query(request: HttpRequest, scenario: Scenario) -> str:
@@ -67,12 +71,8 @@ def _same_system(scenario: Scenario) -> list[str]:
     return [key for _order, key in sorted((order or 0, key) for order, key in rows)]
 
 
-def _link(step: Step) -> dict[str, str]:
-    if step.kind == "concept":
-        return {"title": content.listed(step.key).title, "url": reverse("learn-concept", args=[step.key])}
-    if step.kind == "challenge":
-        return {"title": content.challenge(step.key).title, "url": reverse("challenge", args=[step.key])}
-    return {"title": _scenario_title(step.key), "url": reverse("scenario", args=[step.key]) + _query(step.concept)}
+def _concept_link(key: str, links: ServerLinks) -> dict[str, str]:
+    return {"title": content.listed(key).title, "url": links.concept(key)}
 
 
 def _scenario_title(key: str) -> str:

@@ -32,11 +32,10 @@ from simulator.web.course import contexts, site_stage
 from simulator.web.course.contexts import Context
 from simulator.web.course.links import InteractiveLinks, SiteLinks
 from simulator.web.course.site_lessons import SiteLesson
-from simulator.web.site.contents import SOURCES
+from simulator.web.site.contents import list_contents
 from simulator.web.site.page import Page
 from simulator.web.site.urls import site_urls
 
-LINKS = SiteLinks()
 MARKER = "distviz-site.json"
 """Marks a folder as an export, which a later export may replace."""
 
@@ -73,7 +72,7 @@ class Site:
     @property
     def links(self) -> SiteLinks:
         """The URLs of its pages."""
-        return InteractiveLinks() if self.interactive else LINKS
+        return InteractiveLinks() if self.interactive else SiteLinks()
 
     def write(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> list[int]:
         """Write the site with these concept pages and scenarios, and return the sizes of its files in bytes.
@@ -151,7 +150,7 @@ class Site:
 
     def _write_interactive_pages(self, scenarios: Sequence[str]) -> None:
         with site_urls():
-            for item in (item for source in SOURCES for item in source(scenarios)):
+            for item in list_contents(scenarios):
                 self._write(f"{translation.get_language()}/{item.file}", self._render(item) if isinstance(item, Page) else item.content)
 
     def _write_exercises(self) -> None:
@@ -171,9 +170,7 @@ class Site:
         name = f"traces/{key}-{live.trace_name(recorded.run)}.bin"
         self._write(name, recorded.trace)
         for _language in _languages():
-            self._write_page(
-                self.links.stage("", key), "site_stage", "scenarios", site_stage.stage(key, recorded, f"../{name}", self.links)
-            )
+            self._write_page(self.links.scenario(key), "site_stage", "scenarios", site_stage.stage(key, recorded, f"../{name}", self.links))
 
     def _write_lesson(self, key: str) -> None:
         lesson = SiteLesson(key, self.links)

@@ -4,12 +4,13 @@ from simulator.rendering.words import in_language
 from simulator.runs.course import content
 from simulator.runs.course.live import Recorded
 from simulator.runs.course.outlines import builtin_outline
-from simulator.runs.course.sequence import Step, next_step, opens
+from simulator.runs.course.sequence import next_step, opens
 from simulator.stage.explanation import in_words
 from simulator.stage.page_data import read_only_data
 from simulator.web import shown
 from simulator.web.course.contexts import Context, Link
 from simulator.web.course.links import SiteLinks
+from simulator.web.course.next_step import describe_offer
 from simulator.web.histories.api import told as told_verdicts
 from simulator.web.sharing import display
 from simulator.web.site import stages
@@ -20,7 +21,7 @@ def scenario_list(links: SiteLinks) -> Context:
     titles = {system["key"]: system["title"] for system in shown.systems()}
     return {
         "groups": [
-            (titles[system], [Link(content.scenario(key), links.stage("", key)) for key in keys])
+            (titles[system], [Link(content.scenario(key), links.scenario(key)) for key in keys])
             for system, keys in content.scenario_keys().items()
         ]
     }
@@ -64,14 +65,4 @@ def recorded_stage(recorded: Recorded, trace_url: str, page_data: Context, links
 
 def _offer(scenario: str, system: str, concept: str, links: SiteLinks) -> Context:
     step = next_step(scenario, builtin_outline(), content.scenario_keys()[system], concept)
-    back = {"key": concept, **_link(Step("concept", concept), links)} if concept else None
-    return {"next": {"kind": step.kind, "post": False, **_link(step, links)}, "concept": back}
-
-
-def _link(step: Step, links: SiteLinks) -> dict[str, str]:
-    if step.kind == "concept":
-        return {"title": content.listed(step.key).title, "url": links.concept(step.key)}
-    if step.kind == "challenge":
-        return {"title": content.challenge(step.key).title, "url": links.challenge(step.key)}
-    query = f"?concept={step.concept}" if step.concept else ""
-    return {"title": content.scenario(step.key).title, "url": links.stage(step.concept, step.key) + query}
+    return describe_offer(step, concept, links, lambda key: content.scenario(key).title)

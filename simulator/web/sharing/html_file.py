@@ -49,11 +49,9 @@ def interactive_page(run: Run) -> str:
     return web_jobs.call(interactive_file.assemble, interactive.run_data(run), bundle_of(run, MAX_BLOCKS).block, analyses, engine)
 
 
-def assemble(
-    subject: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], analyses: Analyses, at_ns: int = 0
-) -> str:
+def assemble(subject: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], analyses: Analyses) -> str:
     """The file, as an anonymous viewer may see it."""
-    return plain.assemble(lambda: display.data(subject, lanes) | {"original": original or None}, blocks, analyses, at_ns)
+    return plain.assemble(lambda: display.data(subject, lanes) | {"original": original or None}, blocks, analyses)
 
 
 def _explanations(lane: Run, beats_ns: Iterable[int]) -> list[JsonObject]:

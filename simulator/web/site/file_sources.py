@@ -3,7 +3,7 @@
 import json
 import zlib
 from base64 import b64encode
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from simulator.browser_engine.runtime.licences import licence_files
 from simulator.rendering import static_files
@@ -11,8 +11,8 @@ from simulator.reports.language import CATALOGUES, ENGLISH, get_language
 from simulator.web.site.page import DataFile
 
 
-def files(_scenarios: Sequence[str]) -> Iterator[DataFile]:
-    """See contents.py. The languages share the file."""
+def files() -> Iterator[DataFile]:
+    """The languages share the file."""
     if get_language() != ENGLISH:
         return
     static = [path for path in sorted(static_files.FOLDER.rglob("*")) if path.suffix in (".js", ".css", ".svg")]

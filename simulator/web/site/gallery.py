@@ -1,6 +1,6 @@
 """The home page and the other list of all scenarios, with their search index."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from simulator.browser_engine import site_files
 from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index
@@ -11,7 +11,7 @@ from simulator.web.site.page import DataFile, Page, json_file
 from simulator.web.site.urls import FILES
 
 
-def pages(_scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
+def pages() -> Iterator[Page | DataFile]:
     """See contents.py."""
     lines, systems = home_choice.in_default_order(catalogue.builtin_lines()), stage_systems.systems()
     comparison = demonstration.link()

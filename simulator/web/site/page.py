@@ -1,4 +1,4 @@
-"""What the functions in contents.py yield. File names are relative to the folder of the active language."""
+"""What contents.py yields. File names are relative to the folder of the active language."""
 
 import json
 from collections.abc import Mapping

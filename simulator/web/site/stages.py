@@ -1,28 +1,19 @@
 """The template contexts of the stages on which the reader can act, in the active language."""
 
-from collections.abc import Iterator, Sequence
-
 from django.templatetags.static import static
 
-from simulator.browser_engine import site_files
 from simulator.browser_engine.stage_page import recorded_page_data
 from simulator.stage import systems as stage_systems
 from simulator.stage.data import JsonObject, RunData
 from simulator.stage.json_types import PageData
 from simulator.stage.system_modules import system_styles
 from simulator.web.course.contexts import Context
-from simulator.web.site.page import Page
 from simulator.web.system_modules import system_module
 
 
 def recorded_data(run: RunData, scenario: str | None) -> PageData:
     """The page data of a finished run, which is that of the built-in `scenario` or derived from it."""
     return recorded_page_data(run, scenario) | {"system_module": system_module(run.document["system"])}
-
-
-def pages(_scenarios: Sequence[str]) -> Iterator[Page]:
-    """See contents.py."""
-    yield Page(site_files.RUN, "course/site_run.html", "scenarios", linked_stage())
 
 
 def linked_stage() -> Context:

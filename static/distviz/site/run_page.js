@@ -60,7 +60,7 @@ function markSection(file) {
 
 /**
  * The story's next step, and the way back to the concept or lesson in the query.
- * See simulator/web/site/stories.py.
+ * See simulator/web/site/contents.py.
  */
 function offerOf({ offers, lessons }, scenario) {
   const from = new URLSearchParams(location.search).get("concept");
