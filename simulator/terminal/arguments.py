@@ -16,19 +16,32 @@ _TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|.', re.DOTALL)
 
 
 def add_inputs(parser: ArgumentParser) -> None:
-    """The options with which `simulate` builds a scenario."""
-    group = parser.add_argument_group("scenario options, as for simulate")
-    add_set(group, "override an option in every run, e.g. arrivals.rate_per_s=200; see `list options`")
+    """The options that build a scenario."""
+    group = parser.add_argument_group("scenario options")
+    add_set(group, "override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5; see `list options`")
     group.add_argument("--servers", metavar="N", help="the number of a load balancer's servers; +N adds some and -N removes some")
-    group.add_argument("--objective", metavar="SLO", help='the SLO, e.g. "p99 <= 300 ms, at most 0.1 %% errors"')
+    group.add_argument("--objective", metavar="SLO", help='override the SLO, e.g. "p99 <= 300 ms, at most 0.1 %% errors"')
     group.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")
-    group.add_argument("--proxy-config", metavar="FILE", help="take the load balancer from NGINX, HAProxy, Envoy, Caddy or Traefik")
+    group.add_argument(
+        "--proxy-config",
+        metavar="FILE",
+        help="take the load balancer from an NGINX, HAProxy, Envoy, Caddy or Traefik configuration; - for standard input",
+    )
     group.add_argument("--upstream", metavar="NAME", help="the upstream, backend or cluster to simulate, if the file has several")
-    group.add_argument("--recording", metavar="FILE", help="a request log to replay")
-    group.add_argument("--mapping", metavar="JSON", help="the log's column mapping (default: detected)")
-    group.add_argument("--today", type=int, metavar="SERVERS", help="the number of servers that handled the logged traffic")
+    group.add_argument("--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)")
+    group.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
+    group.add_argument(
+        "--today",
+        type=int,
+        metavar="SERVERS",
+        help="the number of servers that handled the logged traffic; used to separate service time from queueing time",
+    )
     group.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
-    group.add_argument("--today-strategy", metavar="NAME", help="the strategy that balanced the logged traffic")
+    group.add_argument(
+        "--today-strategy",
+        metavar="NAME",
+        help="the strategy that balanced the logged traffic, e.g. round_robin or least_conn (default: that of --proxy-config)",
+    )
 
 
 def add_set(parser: _ActionsContainer, purpose: str) -> None:

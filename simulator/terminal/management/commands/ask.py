@@ -134,7 +134,7 @@ exit codes:
 
 
 def _add_scenario_options(parser: ArgumentParser) -> None:
-    group = parser.add_argument_group("scenario options, as for simulate")
+    group = parser.add_argument_group("scenario options")
     add_set(group, "override an option, e.g. parts.0.arrivals.rate_per_s=200; see `list options`")
     group.add_argument("--objective", metavar="SLO", help='the SLO, e.g. "p99 <= 300 ms, at most 0.1 %% errors"')
     group.add_argument("--seed", type=int, help="override the scenario's seed")

@@ -11,9 +11,8 @@ from simulator.inputs.errors import InputError
 from simulator.inputs.scenario_files import check_name
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.slo_text import EXAMPLE
 from simulator.terminal import simulation_text
-from simulator.terminal.arguments import add_output, add_set, add_systems, output_path, use_systems
+from simulator.terminal.arguments import add_inputs, add_output, add_systems, output_path, use_systems
 from simulator.terminal.browser import add_open, save, show
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.process import INPUT_OPTIONS
@@ -41,32 +40,7 @@ class Command(TerminalCommand):
             ),
         )
         parser.add_argument("--seed", type=int, help="override the scenario's seed")
-        add_set(parser, "override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10")
-        parser.add_argument("--servers", metavar="N", help="simulate N servers behind the load balancer; +N adds some and -N removes some")
-        parser.add_argument(
-            "--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)"
-        )
-        parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
-        parser.add_argument(
-            "--today",
-            type=int,
-            metavar="SERVERS",
-            help=("the number of servers that handled the logged traffic; used to separate service time from queueing time"),
-        )
-        parser.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
-        parser.add_argument(
-            "--today-strategy",
-            metavar="NAME",
-            help=("the strategy that balanced the logged traffic, e.g. round_robin or least_conn (default: that of --proxy-config)"),
-        )
-        parser.add_argument(
-            "--proxy-config",
-            metavar="FILE",
-            help="take the load balancer from an NGINX, HAProxy, Envoy, Caddy or Traefik configuration; - for standard input",
-        )
-        parser.add_argument("--upstream", metavar="NAME", help="the upstream, backend or cluster to simulate, if the file has several")
-        parser.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")
-        parser.add_argument("--objective", metavar="SLO", help=(f'override the SLO of the scenario, e.g. "{EXAMPLE}"'.replace("%", "%%")))
+        add_inputs(parser)
         add_systems(parser)
         parser.add_argument("--json", action="store_true", help="print the full summary and the report as JSON")
         parser.add_argument(
