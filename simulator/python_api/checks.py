@@ -19,7 +19,7 @@ from simulator.judges.transactions.anomaly import LEVELS
 from simulator.python_api import display
 from simulator.python_api.arguments import as_json, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.python_api.outcome import Outcome
+from simulator.python_api.outcome import StrictOutcome
 from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
 from simulator.reports.history import histories_report
@@ -33,7 +33,7 @@ ALL_MODELS = (*MODELS, *LEVELS, *GUARANTEES)
 RESULTS = {YES: "holds", NO: "violated", UNKNOWN: "unknown"}
 
 
-class Check(Outcome):
+class Check(StrictOutcome):
     """The verdicts on one or several histories. `summary` has one entry per history, as `distviz judge --json` prints it."""
 
     def __init__(self, answers: Sequence[CheckedHistory]) -> None:
@@ -80,9 +80,6 @@ class Check(Outcome):
                 ids = set(row["conflict"] or [])
                 return Table.from_rows(self._named(number) | operation for operation in self._operations[number] if operation["id"] in ids)
         return Table({})
-
-    def __bool__(self) -> bool:
-        raise TypeError("A Check is neither true nor false: use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
         return display.report_text(self.report)

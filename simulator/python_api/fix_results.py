@@ -11,7 +11,7 @@ from simulator.inputs.simulation_inputs import Inputs
 from simulator.python_api import display
 from simulator.python_api.arguments import require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
-from simulator.python_api.outcome import Outcome
+from simulator.python_api.outcome import StrictOutcome
 from simulator.python_api.readers import ProxyConfig
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.stress_results import tabulate_numbers, tabulate_texts
@@ -26,7 +26,7 @@ FRAME_PX, FIX_PX = 480, 420
 """The height of the page in a notebook: down to the table, and for each fix."""
 
 
-class FixSearch(Outcome):
+class FixSearch(StrictOutcome):
     """A search for a fix that has finished or was stopped. In Jupyter it displays the page that `html` returns.
 
     `fixes` has at most two, with the keys "settings" and "servers". They make nothing worse. `alternative` is None, or a change with the
@@ -114,9 +114,6 @@ class FixSearch(Outcome):
         """Write `summary` to a .json file, or the page to an .html file."""
         writers = {".json": lambda: display.json_file(self.summary), ".html": self.html}
         display.save_as(path, writers, "The name must end in .json (the results) or .html (the report).")
-
-    def __bool__(self) -> bool:
-        raise TypeError("A search for a fix has no truth value. Use .ok, .fixes or .assert_ok().")
 
     def __repr__(self) -> str:
         result = self.result

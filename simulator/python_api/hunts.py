@@ -9,7 +9,7 @@ from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, check_progress, check_token, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.job import Job
-from simulator.python_api.outcome import Outcome
+from simulator.python_api.outcome import StrictOutcome
 from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
@@ -26,7 +26,7 @@ from simulator.studies.hunt.verdict import Search, hunt_report
 Row = dict[str, object]
 
 
-class Hunt(Outcome):
+class Hunt(StrictOutcome):
     """The result of a fault-injection search. `distviz hunt --json` prints its `summary` and `report`.
 
     `scenario` has the nemesis on. `url` is the hunt's page if a server computed it.
@@ -103,9 +103,6 @@ class Hunt(Outcome):
             return None
         document = minimization.scheduled(self.scenario.document, self._shrinking)
         return simulate(Scenario(replace(self.scenario.inputs, document=document, seed=None)))
-
-    def __bool__(self) -> bool:
-        raise TypeError("A Hunt is neither true nor false: use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
         hint = f"\nTo reproduce it, repeat the hunt with first_seed={self.failing_seed}, seeds=1." if self.violations else ""

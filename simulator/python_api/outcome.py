@@ -26,3 +26,10 @@ class Outcome(ABC):
         __tracebackhide__ = True
         if not self.ok:
             raise InvariantViolation(repr(self))
+
+
+class StrictOutcome(Outcome):
+    """A result without a truth value, so that `assert result` cannot pass by mistake."""
+
+    def __bool__(self) -> bool:
+        raise TypeError(f"{type(self).__name__} has no truth value: use .ok or .assert_ok().")

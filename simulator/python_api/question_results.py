@@ -12,7 +12,7 @@ from pydantic import TypeAdapter
 from simulator.advice.imported import calibration_of
 from simulator.exports.tables import as_csv
 from simulator.python_api import display
-from simulator.python_api.outcome import Outcome
+from simulator.python_api.outcome import StrictOutcome
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.reports.model import Report, Severity
@@ -33,7 +33,7 @@ class Estimate(NamedTuple):
     value: float
 
 
-class Answer(Outcome):
+class Answer(StrictOutcome):
     """An answered question. `summary` has the fields of a server's /api/questions/{id}/ that are about the answer, and the calibration.
 
     `as_drawn` is the result of the diagram itself. `pessimistic` and `optimistic` are the worst and the best of it and of the variants
@@ -121,9 +121,6 @@ class Answer(Outcome):
         """Write `table` to a .csv file, or `summary` to a .json file."""
         writers = {".json": lambda: display.json_file(self.summary), ".csv": self.csv}
         display.save_as(path, writers, "The name must end in .csv (the table) or .json (the answer).")
-
-    def __bool__(self) -> bool:
-        raise TypeError("An answer has no truth value. Use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
         return display.as_text(self.verdict, self._list_parts())

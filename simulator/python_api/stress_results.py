@@ -6,7 +6,7 @@ from functools import cached_property
 
 from simulator.python_api import display
 from simulator.python_api.arguments import require_choice
-from simulator.python_api.outcome import Outcome
+from simulator.python_api.outcome import StrictOutcome
 from simulator.python_api.scenarios import Scenario
 from simulator.python_api.tables import Table
 from simulator.studies.stress.exports import files as exports
@@ -19,7 +19,7 @@ FRAME_PX, ROW_PX = 330, 58
 LEAST_FRAME_PX = 720
 
 
-class Stress(Outcome):
+class Stress(StrictOutcome):
     """A finished stress test. In Jupyter it displays the page that `html` returns.
 
     `passed` is whether the scenario's own setup passes every test, and None without a verdict. `summary` is a server's results.json.
@@ -64,9 +64,6 @@ class Stress(Outcome):
         """Write `cells` to a .csv file, `summary` to a .json file, or the page to an .html file."""
         writers = {".json": lambda: display.json_file(self.summary), ".csv": self.csv, ".html": self.html}
         display.save_as(path, writers, "The name must end in .csv (the cells), .json (the results) or .html (the report).")
-
-    def __bool__(self) -> bool:
-        raise TypeError("A stress test has no truth value. Use .ok or .assert_ok().")
 
     def __repr__(self) -> str:
         result = self.result
