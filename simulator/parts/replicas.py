@@ -4,6 +4,7 @@ Shvachko et al., The Hadoop Distributed File System, IEEE MSST 2010, section III
 rule, any eligible node is used.
 """
 
+from collections import Counter
 from collections.abc import Callable, Sequence
 
 Draw = Callable[[int], int]
@@ -89,12 +90,9 @@ def surplus(topology: Topology, holders: Sequence[int], free_mb: Callable[[int],
     """The replicas to delete so that `count` remain on as many racks as before: the fullest nodes of racks with several replicas."""
     remaining, removed = list(holders), list[int]()
     while len(remaining) > count:
-        per_rack: dict[int, int] = {}
-        for node in remaining:
-            per_rack[topology.rack[node]] = per_rack.get(topology.rack[node], 0) + 1
+        per_rack = Counter(topology.rack[node] for node in remaining)
         on_shared_rack = [node for node in remaining if per_rack[topology.rack[node]] > 1]
-        candidates = on_shared_rack if len(per_rack) <= 2 and on_shared_rack else remaining
-        node = min((free_mb(node), node) for node in on_shared_rack or candidates)[1]
+        node = min((free_mb(node), node) for node in on_shared_rack or remaining)[1]
         remaining.remove(node)
         removed.append(node)
     return removed
