@@ -1,6 +1,6 @@
-"""Turns texts from the lower floors (marked with N_, or given in several languages) into the visitor's language."""
+"""Turns texts from the lower floors (marked with N_) into the visitor's language."""
 
-from simulator.reports.language import get_language, gettext
+from simulator.reports.language import gettext
 
 VISIBLE = {"title", "description", "summary", "otherwise", "done", "source", "sources", "modelled", "left_out", "roles",
            "sentence", "about", "labels", "refuses", "unjudged", "family"}
@@ -28,10 +28,3 @@ def _messages(kinds: list[dict]) -> list[dict]:
 def after_number(unit: str) -> str:
     """A unit as it stands after a number: 160 /s, not 160 1/s."""
     return "/s" if unit == "1/s" else unit
-
-
-def in_language(text) -> str:
-    """`text` as one string: {"en": ..., "zh-hans": ...} in the language in force, English where it lacks that."""
-    if not isinstance(text, dict):
-        return str(text)
-    return text.get(get_language()) or text.get("en") or next(iter(text.values()), "")

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from pydantic import BaseModel
 
-from simulator.rendering.words import in_language
+from simulator.rendering.told import in_language
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.gallery import catalogue, demonstration, home_choice, search_index

@@ -1,6 +1,6 @@
 """The template contexts of the static site's scenarios, in the active language."""
 
-from simulator.rendering.words import in_language
+from simulator.rendering.told import in_language
 from simulator.runs.course import content
 from simulator.runs.course.live import Recorded
 from simulator.runs.course.outlines import builtin_outline

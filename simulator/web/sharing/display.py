@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from django.urls import reverse
 
-from simulator.rendering.words import in_language
+from simulator.rendering.told import in_language
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
 from simulator.runs.privacy.redaction import redact
