@@ -75,4 +75,4 @@ def test_the_wheel_has_bounded_ranges_that_admit_common_environments():
     ranges = {canonicalize_name(requirement.name): requirement.specifier for requirement in declared(RUNTIME)}
     assert {"kombu", "billiard", "autobahn"} <= set(ranges)
     assert [requirement.name for requirement in declared(RUNTIME) if {part.operator for part in requirement.specifier} != {">=", "<"}] == []
-    assert "2.2.6" in ranges["numpy"] and "2.10.0" in ranges["pydantic"] and "2.33.0" in ranges["requests"]
+    assert "2.2.6" in ranges["numpy"] and "2.12.0" in ranges["pydantic"] and "2.33.0" in ranges["requests"]
