@@ -4,20 +4,19 @@ import operator
 from functools import partial
 from typing import Annotated, Any, Literal, Union
 
-from pydantic import ConfigDict, Field, ValidationInfo, field_validator
+from pydantic import BaseModel, ConfigDict, Field, ValidationInfo, field_validator
 
 from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.nemesis import PALETTE
 from simulator.engine.network import Network, constant, pareto_or_exponential, shifted_exponential, uniform
 from simulator.engine.setup import Setup
 from simulator.engine.words import N_
-from simulator.parts.omitted_fields import NATIVE, ExcludeIf, Model
 
 CHOSEN = N_("chosen for distviz")
 PBS = "Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, table 3 (LNKD-SSD)"
 
 
-class Option(Model):
+class Option(BaseModel):
     """A group of options: unknown fields, text instead of numbers, NaN and infinity are refused."""
 
     model_config = ConfigDict(extra="forbid", strict=True, allow_inf_nan=False, frozen=True)
@@ -43,10 +42,7 @@ def quantity(default: Any, title: str, unit: str = "", *, about: str = "", sourc
     if omit_default:
         extra |= {"only_set": True, "omit_default": True}
         bounds |= {"exclude_if": partial(operator.eq, default)}
-    emulated = [ExcludeIf(bounds.pop("exclude_if"))] if "exclude_if" in bounds and not NATIVE else []
-    field = Field(default, title=title, description=about or title, json_schema_extra=extra, **bounds)
-    field.metadata += emulated
-    return field
+    return Field(default, title=title, description=about or title, json_schema_extra=extra, **bounds)
 
 
 def option_group(default: Option, **extra: Any) -> Any:
