@@ -45,8 +45,14 @@ def systems() -> list[Row]:
     """Every system."""
     used = [row["system"] for row in scenarios()]
     return [
-        {"key": key, "title": one.title, "summary": one.summary, "scenarios": used.count(key), "planted_bugs": len(one.actors.twins)}
-        for key, one in _all_systems().items()
+        {
+            "key": key,
+            "title": system.title,
+            "summary": system.summary,
+            "scenarios": used.count(key),
+            "planted_bugs": len(system.actors.twins),
+        }
+        for key, system in _all_systems().items()
     ]
 
 

@@ -1,6 +1,6 @@
 """What a user can choose in an experiment."""
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -14,7 +14,7 @@ class AxisWanted(Part):
     """One axis as it is asked for."""
 
     path: Line
-    values: list[Any] = Field(min_length=1, max_length=1000)
+    values: list[object] = Field(min_length=1, max_length=1000)
 
 
 class SizingWanted(Part):

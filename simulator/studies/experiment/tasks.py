@@ -35,7 +35,7 @@ class Slot(NamedTuple):
 
 def list_grid_slots(document: ScenarioDocument, plan: Plan, known: Mapping[int, CellData]) -> Stage[Slot]:
     """The pilot runs, or else all replications. Every cell gets a few seeds first, so that the whole table is there early."""
-    positions = list(cells(plan["axes"]))
+    positions = list(cells([dict(axis) for axis in plan["axes"]]))
     pilots = len(positions) * needs_pilot(plan)
     total = pilots + len(positions) * plan["seeds"]
     if any(cell.facts is not None for cell in known.values()):

@@ -97,7 +97,7 @@ def _list_cells(row: Experiment, who: Who) -> Iterator[Row]:
 
 
 def _list_replications(row: Experiment, who: Who) -> Iterator[Row]:
-    return (one for rows in tables.replication_rows(row) for one in redact({"rows": rows}, row, who)["rows"])
+    return (shown for rows in tables.replication_rows(row) for shown in redact({"rows": rows}, row, who)["rows"])
 
 
 def _write_csv(list_rows: ListRows, row: Experiment, who: Who) -> Iterator[str]:
