@@ -1,5 +1,6 @@
 """New code has specific types and descriptive names."""
 
+import ast
 import re
 
 import pytest
@@ -8,8 +9,8 @@ from tests.test_tidy import exempt, name, ours
 
 pytestmark = pytest.mark.lint
 
-MAX_ANY = 100
-"""Occurrences of `Any` in the source that mypy checks, imports included. What is left are arbitrary user values and Numba's internals."""
+MAX_ANY = 63
+"""Uses of `Any` in the source that mypy checks: arbitrary user values, Numba's internals, and code that runs any study."""
 ONE_AS_A_NAME = re.compile(r"\bfor one in\b|\blambda one\b|[(,] ?one: |\bone\.[a-z_]+\b(?! [a-z])|^\s*one = ", re.MULTILINE)
 
 
@@ -22,7 +23,8 @@ def checked_source() -> dict[str, str]:
 def test_any_is_rare():
     source = checked_source()
     assert len(source) > 500
-    assert sum(len(re.findall(r"\bAny\b", text)) for text in source.values()) <= MAX_ANY
+    nodes = (node for text in source.values() for node in ast.walk(ast.parse(text)))
+    assert sum(isinstance(node, ast.Name) and node.id == "Any" for node in nodes) <= MAX_ANY
 
 
 def test_one_is_not_a_name():
