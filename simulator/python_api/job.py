@@ -32,8 +32,8 @@ class Job(Generic[PlanT, TaskT, ResultsT, VerdictT]):
         self._progress = progress
 
     def report(self, done: int, total: int) -> None:
-        """Record the progress, once some work is done. A caller may divide by it to estimate the rest."""
-        if done and (done, total) != (self.done, self.total):
+        """Record the progress, once its total is known and some work is done: a caller may divide by either."""
+        if done and total and (done, total) != (self.done, self.total):
             self.done, self.total = done, total
             if self._progress:
                 self._progress(done, total)

@@ -12,6 +12,7 @@ from simulator.python_api.hunts import Hunt
 from simulator.studies.hunt import minimization, search
 from simulator.studies.hunt import verdict as hunt
 from simulator.studies.hunt.rejection import checked
+from simulator.studies.hunt.study import HuntStudy
 from simulator.terminal.command import CommandError
 from simulator.terminal.progress import _count
 from tests.own_folder import example, opened
@@ -53,8 +54,10 @@ def test_undecided_histories_are_counted_and_tallies_merge_in_any_order():
     undecided = distviz.hunt("two_phase_commit", {"duration_s": 1}, seeds=2, model="linearizable", jobs=1)
     assert (undecided.ok, undecided.unchecked) == (False, 2)
     tallies = [search.nothing() | {"done": 3}, *(search.nothing() | {"done": count, "unchecked": count} for count in (1, 4))]
+    study = HuntStudy(undecided.scenario.document, {"model": "causal"})
     for order in permutations(tallies):
-        mixed = Hunt(undecided.scenario, "causal", reduce(search.merged, order), None)
+        found = study.conclude({"tally": reduce(search.merged, order), "shrinking": None})
+        mixed = Hunt(undecided.scenario, found, False, None)
         assert mixed.ok and mixed.verdict.endswith("Causal consistency was not violated in 3 seeds, and 5 more could not be checked.")
     assert "unchecked" not in search.merged(tallies[0], tallies[0])
 

@@ -103,7 +103,7 @@ def test_master_restart_after_job_preserves_metrics():
 
 
 def test_recount_detects_counters_reset_by_restart(monkeypatch):
-    monkeypatch.setattr(measures, "counter", lambda world, name: sum(master._tally.get(name, 0) for master in world.of("master")))
+    monkeypatch.setattr(measures, "total", lambda world, name: sum(master._tally.get(name, 0) for master in world.of("master")))
     with pytest.raises(AssertionError):
         assert_recount(Replay(document(QUICK, 20, RESTART)))
 
