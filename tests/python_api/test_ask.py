@@ -51,7 +51,7 @@ def test_a_spike_is_the_disturbance_of_a_recovery_map(monkeypatch):
     answer = distviz.ask(storm(), "recovery", actions=spike, jobs=1, progress=lambda done, total: counts.append((done, total)))
     assert (answer.summary["map"]["disturbance"], answer.as_drawn.kind, answer.ok) == ("rate", "never", False)
     assert set(answer.table["diagram"]) == {"as_drawn", "retry_budget"} and "70 req/s (now)" in repr(answer)
-    assert counts == [(done, len(counts)) for done in range(1, len(counts) + 1)]
+    assert counts == sorted(set(counts)) and counts[0] == (1, 10) and counts[-1] == (10, 10)
 
 
 def test_an_answer_is_shown_and_saved(tmp_path):

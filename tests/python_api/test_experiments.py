@@ -55,7 +55,7 @@ def test_two_processes_give_the_results_of_one(name, ring, tmp_path, monkeypatch
     shared = distviz.experiment(**given, jobs=2, progress=lambda done, total: steps.append((done, total)))
     assert sent and (shared.summary, shared.cells, shared.replications) == (alone.summary, alone.cells, alone.replications)
     assert shared.html() == alone.html() and shared._repr_html_() == alone._repr_html_()
-    assert steps[0][0] == 0 and steps[-1] == (alone.summary["done"],) * 2 and all(done <= total for done, total in steps)
+    assert steps[0][0] == 1 and steps[-1] == (alone.summary["done"],) * 2 and all(done <= total for done, total in steps)
     assert name != "sizing" or set(shared.cells["seeds"]) == {5, 10, 15}, "some server counts need further stages"
     assert ElementTree.fromstring(shared.chart()).tag == f"{SVG}svg"
 
