@@ -36,7 +36,7 @@ def test_each_lane_is_the_run_that_simulate_gives():
     assert [(lane["label"], lane["summary"]) for lane in lanes] == list(zip(names, runs, strict=True))
     p99, cells = [run["latency_ms"]["p99"] for run in runs[2:]], row(text, "p99 latency")
     assert cells[:2] == ["keeps rising"] * 2 and list(map(value, cells[2:])) == pytest.approx(p99, rel=0.005)
-    assert [cell.startswith("*") for cell in cells[2:]] == [one == min(p99) for one in p99]
+    assert not any(cell.startswith("*") for cell in cells), "the two stable lanes tie in the measure that decides"
     assert row(piped(*words), "Succeeded") == [f"{run['ok']:,}" for run in runs] and piped(*words).isascii()
     assert max(len(line) for line in shown(*words, columns=60).splitlines() if "distviz " not in line) <= 60
 

@@ -195,7 +195,7 @@ def test_an_ignored_setting_is_reported_in_every_output(visitor):
     assert (comparison["warnings"], comparison["changes"]) == ([f"Today: {warning}"], [])
     strategies = [{"name": "weighted_least_connections"}, {"name": "round_robin"}]
     grid, report = experiment(visitor, {"document": document, "seeds": 2, "axes": [{"path": "strategy", "values": strategies}]})
-    assert grid["warnings"] == [warning] and report.index(warning) < report.index("<h2>")
+    assert grid["warnings"] == [warning] and report.index(warning) < report.index("</section>")
 
 
 @pytest.mark.proof
