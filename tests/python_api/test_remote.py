@@ -173,8 +173,8 @@ def test_ctrl_c_cancels_the_job(call, kind, there, owner):
 def test_ctrl_c_during_the_creation_cancels_the_experiment(there, owner, monkeypatch):
     request, before = Client.request, owner.json("/api/experiments/")["count"]
 
-    def interrupted(client, method, *more):
-        response = request(client, method, *more)
+    def interrupted(client, method, *more, **options):
+        response = request(client, method, *more, **options)
         if method == "POST":
             monkeypatch.undo()
             raise KeyboardInterrupt
