@@ -375,7 +375,7 @@ class ExperimentCell(models.Model):
 class Chunk(models.Model):
     """Some tasks of a stage of a Hunt or an Experiment, computed by one step: `count` of them, `number` after its first.
 
-    It is deleted when their results are stored, by whoever claimed it last.
+    It is deleted when their results are stored, by the step that claimed it last.
     """
 
     hunt = models.ForeignKey(Hunt, models.CASCADE, null=True, related_name="chunks")

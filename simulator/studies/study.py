@@ -89,7 +89,7 @@ class Performed(NamedTuple):
 
 
 class Study(ABC, Generic[PlanT, TaskT, ResultsT, VerdictT]):
-    """A scenario with a plan, which together fix every number. The plan is JSON. The results are kept by whoever schedules the tasks.
+    """A scenario with a plan, which together fix every number. The plan is JSON. Its runner keeps the results.
 
     workers: how many tasks can run at once. It may change which tasks are listed, but never the verdict.
     """

@@ -21,4 +21,4 @@ class PlanOf(TypedDict, Generic[DetailsT]):
 
 
 Plan = PlanOf[object]
-"""A plan of any subject. Whoever schedules its tasks only stores the details, and hands them back to that subject."""
+"""A plan of any subject. A runner only stores the details, and hands them back to that subject."""
