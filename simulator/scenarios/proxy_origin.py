@@ -1,5 +1,6 @@
 """What a scenario keeps of the proxy configuration that it was made from: no secrets, host names or addresses."""
 
+from operator import not_
 from typing import Annotated, Literal
 
 from pydantic import Field, JsonValue
@@ -43,6 +44,17 @@ class Finding(Part):
     values: dict[str, int | Word] = Field(default_factory=dict, max_length=4)
 
 
+class Names(Part):
+    """The user's own words for the pool, for each server, and for each route: the main one, and then those of the option `routes`.
+
+    They can be host names, addresses and paths, so only the owner of a scenario sees them.
+    """
+
+    pool: Word
+    servers: list[Word] = Field(default_factory=list, max_length=1000)
+    routes: list[Word] = Field(default_factory=list, max_length=100)
+
+
 class ProxyOrigin(Part):
     """`options` are the load balancer options that `directives` gave, and the servers: the setup that changes are measured from."""
 
@@ -53,6 +65,7 @@ class ProxyOrigin(Part):
     directives: list[Directive] = Field(max_length=MAX_DIRECTIVES)
     report: list[Finding] = Field(max_length=MAX_FINDINGS)
     options: dict[str, JsonValue]
+    names: Names | None = Field(default=None, exclude_if=not_)
 
     def reports(self, reason: str) -> bool:
         """Whether a finding has this reason, such as "example_traffic"."""
