@@ -7,12 +7,13 @@ from math import inf
 from pathlib import Path
 
 from simulator.engine.words import N_
-from simulator.importers.proxies import redaction
+from simulator.importers.proxies import redaction, routing
 from simulator.importers.proxies.nginx import vocabulary
 from simulator.importers.proxies.nginx.doubts import find_long_lived, may_be_upstream
 from simulator.importers.proxies.nginx.includes import Includes
 from simulator.importers.proxies.nginx.locations import Locations, Route
 from simulator.importers.proxies.nginx.outline import draw_outline
+from simulator.importers.proxies.nginx.routing import Routing
 from simulator.importers.proxies.nginx.syntax import Node
 from simulator.importers.proxies.nginx.unread import unread
 from simulator.importers.proxies.nginx.variables import Variables
@@ -54,6 +55,19 @@ class Configuration:
         for route in routes:
             for target in self._targets(route):
                 self._routes.setdefault(target, []).append(route)
+        self._routing = Routing(self._locations, self._routes, routes)
+
+    def list_routes(self) -> list[routing.Route]:
+        """All of them, in the order of the files."""
+        return self._routing.routes
+
+    def choose_route(self, request: routing.Request) -> routing.Choice:
+        """As NGINX would."""
+        return self._routing.choose(request)
+
+    def list_unevaluated(self) -> list[routing.Unevaluated]:
+        """The rules that can leave a choice open."""
+        return []
 
     def names(self) -> list[str]:
         """The upstream blocks, then the direct targets. A `stream` upstream with the name of an HTTP one ends in "@stream"."""
