@@ -11,25 +11,24 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, name_of, nested
+from simulator.importers.proxies.example_traffic import build_example, check_groups
 from simulator.importers.proxies.logged_traffic import add_logged_traffic
 from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
 from simulator.importers.proxies.returning_clients import assume_clients
-from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
+from simulator.importers.proxies.setup import ProxySetup
 from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse
+from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import PRODUCT_NAMES, Finding
+from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
 
-EXAMPLE_SERVERS, EXAMPLE_LOAD, EXAMPLE_WORK_MS = 10, 0.7, 100
 MAX_LANES = 4
-_MAX_GROUPS = 100
 _PATH_HASHES = ("nginx_uri", "nginx_path", "haproxy_uri", "haproxy_uri_whole")
 
 
@@ -46,7 +45,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     recording: the one that the scenario replays, if any. Only then can its methods, durations and client hashes be used.
     """
     setup = setup.follow_traffic(recording.count_paths()) if recording else setup
-    document = parse(dict(scenario) if scenario is not None else _example(setup))
+    document = parse(dict(scenario) if scenario is not None else build_example(setup))
     old = document.options
     if not isinstance(old, Config):
         raise Mistake(
@@ -93,41 +92,6 @@ def config_of(options: Mapping[str, object]) -> Config:
     return checked(Config, loaded(dict(options)), "config")
 
 
-def _example(setup: ProxySetup) -> Json:
-    """Capacities are taken to be in proportion to the weights, so that a weighted upstream is evenly loaded."""
-    derived = setup.derive()
-    servers = derived.servers or [Server()] * EXAMPLE_SERVERS
-    active = [server for server in servers if server.is_active] or servers
-    if name_of(derived.options.get("strategy")) == "first" and active[0].max_connections is None:
-        active = active[:1]  # the others only take over when it fails
-    mean_weight = sum(server.weight for server in active) / len(active)
-    groups: list[JsonValue] = [
-        {"count": len(list(run)), "speed": min(max(round(weight / mean_weight, 4), 0.001), 1000)}
-        for weight, run in groupby(server.weight for server in servers)
-    ]
-    _check_groups(len(groups))
-    name = PRODUCT_NAMES[setup.product]
-    return {
-        "format": FORMAT,
-        "system": "load_balancer",
-        "title": {"en": f"{name} configuration", "zh-hans": f"{name} 配置"},
-        "duration_s": 120,
-        "warm_up_s": 10,
-        "config": {
-            "arrivals": {"law": "poisson", "rate_per_s": round(EXAMPLE_LOAD * len(active) * 1000 / EXAMPLE_WORK_MS, 3)},
-            "service": {"law": "exponential", "mean_ms": EXAMPLE_WORK_MS},
-            "servers": groups,
-            "sources": {"population": EXAMPLE_CLIENTS},
-        },
-    }
-
-
-def _check_groups(count: int) -> None:
-    if count > _MAX_GROUPS:
-        sentence = N_("The servers form {count} groups of equal neighbours; the limit is {most}. Sort them by weight.")
-        raise Mistake("file", Phrase(sentence, count=count, most=_MAX_GROUPS), status=413)
-
-
 def _groups(old: Config, servers: list[Server], has_actions: bool, findings: list[Finding]) -> list[JsonValue]:
     """Servers are matched in order. Groups of the scenario stay apart where slowdowns or request classes depend on them.
 
@@ -154,7 +118,7 @@ def _groups(old: Config, servers: list[Server], has_actions: bool, findings: lis
     groups: list[JsonValue] = [
         json.loads(capacity) | {"count": len(list(run))} | _settings(server) for ((capacity, _), server), run in groupby(pairs)
     ]
-    _check_groups(len(groups))
+    check_groups(len(groups))
     return groups
 
 
