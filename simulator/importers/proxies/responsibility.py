@@ -12,6 +12,7 @@ BALANCER_SIDE = (
     "strategy",
     "balancers",
     "retries",
+    "routes",
     "hedging",
     "health",
     "outliers",

@@ -18,7 +18,9 @@ from simulator.systems.load_balancer.config.resilience import (
     Status, Zones,
 )
 from simulator.systems.load_balancer.config.servers import DISCIPLINES, Slowness, Stops, WarmUp
-from simulator.systems.load_balancer.config.workload import ATTACKS_AT_MOST, CLASSES_AT_MOST, FAN_OUT_AT_MOST, RequestClass, drawn
+from simulator.systems.load_balancer.config.workload import (
+    ATTACKS_AT_MOST, CLASSES_AT_MOST, FAN_OUT_AT_MOST, MAX_ROUTES, RequestClass, drawn,
+)
 from simulator.parts.balancing.strategies import strategies
 
 SERVERS_AT_MOST = 1000
@@ -150,6 +152,16 @@ class Retries(Option, title=N_("Retries")):
                                   about=N_("Capacity of the token bucket, which starts full. The default equals the tokens added in 10 s."))
 
 
+class Route(Option, title=N_("Route")):
+    __doc__ = N_("The timeouts and retries of the request classes that take this route.")
+
+    retries: Retries = quantity(Retries(), N_("Retries"), about=N_(
+        "Who retries, the retry budget and the token bucket are those of the main route, because all routes share them."))
+    timeout_ms: float | None = quantity(
+        None, N_("Timeout"), "ms", ge=0.001, le=86_400_000,
+        about=N_("Replaces the main route's timeout for the whole request, and may be longer. Empty: no timeout."))
+
+
 class Hedging(Option, title=N_("Hedging")):
     __doc__ = N_("Sends another attempt while the first is still in flight and uses the first successful response.")
 
@@ -201,6 +213,9 @@ class Config(Option, title=N_("Load balancer")):
         about=N_("A request with a longer service time streams its response, like a download. Each part restarts the per-attempt "
                  "timeout, so that only limits the time until the response begins. Empty: no response is streamed."))
     retries: Retries = quantity(Retries(), N_("Retries"))
+    routes: list[Route] = quantity(
+        [], N_("Other routes"), max_length=MAX_ROUTES, omit_default=True,
+        about=N_("Routes to the same servers with their own timeouts and retries, numbered from 1. A request class selects its route."))
     hedging: Hedging = quantity(Hedging(), N_("Hedging"))
     health: HealthChecks = quantity(HealthChecks(), N_("Health checks"))
     passive: PassiveChecks = quantity(PassiveChecks(), N_("Passive health checks"), omit_default=True)
@@ -250,6 +265,10 @@ class Config(Option, title=N_("Load balancer")):
         """After how long the balancer learns of a crash or restart by itself. None: never, or through its health checks."""
         return None if self.health.on or self.detection_ms == STORED_NEVER_MS else self.detection_ms
 
+    def list_routes(self) -> list[Route]:
+        """Every route by its number, so the main route is first."""
+        return [Route(retries=self.retries, timeout_ms=self.timeout_ms), *self.routes]
+
     def active_counts(self) -> dict[int, int]:
         """The size of each server group that is neither backup nor disabled, by index."""
         return {index: group.count for index, group in enumerate(self.servers) if not (group.backup or group.disabled)}
@@ -287,6 +306,13 @@ class Config(Option, title=N_("Load balancer")):
             raise ValueError(N_("At least one request class must have a traffic share above 0."))
         if endpoints and "arrivals" in info.data and info.data["arrivals"].law != "recorded":
             raise ValueError(N_("A request class can specify an endpoint only if the arrivals come from a recording."))
+        kinds = [request_class.kind for request_class in classes if request_class.kind is not None]
+        if kinds and "arrivals" in info.data and info.data["arrivals"].law != "recorded":
+            raise ValueError(N_("A request class can specify a recorded route and method only if the arrivals come from a recording."))
+        if len(set(kinds)) < len(kinds):
+            raise ValueError(N_("Two classes have the same recorded route and method."))
+        if "routes" in info.data and any(request_class.route > len(info.data["routes"]) for request_class in classes):
+            raise ValueError(N_("A request class refers to a route that does not exist."))
         if len(set(endpoints)) < len(endpoints):
             raise ValueError(N_("Two classes have the same endpoint."))
         if any(one.group is not None and one.group > len(info.data.get("servers", [])) for one in classes):
@@ -302,6 +328,7 @@ class Config(Option, title=N_("Load balancer")):
     def _parts_are_tried_once(cls, fan_out: int, info) -> int:
         retries, hedging = info.data.get("retries"), info.data.get("hedging")
         tried = retries and hedging and (retries.retries or retries.try_timeout_ms is not None or hedging.after_ms is not None)
+        tried = tried or any(route.retries.retries or route.retries.try_timeout_ms is not None for route in info.data.get("routes", ()))
         if fan_out > 1 and "balancers" in info.data and info.data["balancers"].cache.on:
             raise ValueError(N_("The response cache cannot be combined with fan-out."))
         if fan_out > 1 and tried:

@@ -8,7 +8,9 @@ from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import strategies
 from simulator.parts.options import CHOSEN, Option, quantity
 
-CLASSES_AT_MOST = 8
+CLASSES_AT_MOST = 32
+MAX_ROUTES = 31
+"""Besides the main route."""
 ATTACKS_AT_MOST = 4
 FAN_OUT_AT_MOST = 2000
 
@@ -30,6 +32,22 @@ class RequestClass(Option, title=N_("Request classes")):
     group: int | None = quantity(None, N_("Route to server group"), ge=1, le=100,
                                  about=N_("Path and host routing: requests in this class go only to this server group, as numbered "
                                           "above. Empty: all servers."))
+    route: int = quantity(0, N_("Route"), ge=0, le=MAX_ROUTES, omit_default=True, when="/routes",
+                          about=N_("The route whose timeouts and retries apply, as numbered under “Other routes”. 0: the main route."))
+    method: str = Field("", title=N_("HTTP method"), max_length=20, exclude_if=not_,
+                        json_schema_extra={"unit": "", "source": CHOSEN, "only_set": True},
+                        description=N_("Labels the results of this class. Empty: unknown or mixed."))
+    non_idempotent_share: float | None = quantity(
+        None, N_("Non-idempotent requests"), ge=0, le=1, omit_default=True,
+        about=N_("The fraction of this class's requests that must not be repeated. Empty: as set for all requests."))
+    kind: int | None = quantity(
+        None, N_("Recorded route and method"), ge=0, le=1_000_000, omit_default=True, when="/arrivals.law=recorded",
+        about=N_("The number that the recording gives to a route and method. All its requests are assigned to this class. "
+                 "Empty: the class gets its requests by endpoint or by weight."))
+
+    def is_recorded(self) -> bool:
+        """Whether the recording decides which requests are of this class."""
+        return bool(self.endpoint) or self.kind is not None
 
 
 def own_groups(config) -> list[int]:
@@ -39,13 +57,14 @@ def own_groups(config) -> list[int]:
 
 def drawn(classes: list[RequestClass]) -> list[RequestClass]:
     """The classes that requests come to by chance, not by their endpoint."""
-    return [one for one in classes if not one.endpoint]
+    return [one for one in classes if not one.is_recorded()]
 
 
 def only_told_apart(config) -> bool:
     """Whether classes change nothing but how requests are counted."""
     alike = {(one.demand, one.group) for one in config.classes} == {(1.0, None)} and len({one.priority for one in config.classes}) == 1
-    return alike and not config.attacks
+    treated_apart = any(request_class.route or request_class.non_idempotent_share is not None for request_class in config.classes)
+    return alike and not treated_apart and not config.attacks
 
 
 def by_zone(config) -> bool:

@@ -327,7 +327,7 @@ def _work(config) -> dict:
         if one is not None:
             kind["demand"], kind["priority"], kind["group"] = one.demand, one.priority, -1 if one.group is None else one.group - 1
             kind["route"] = 0 if one.group is None else 1 + own_groups(config).index(one.group)
-    shares = np.cumsum([0.0 if one.endpoint else one.share for one in config.classes])
+    shares = np.cumsum([0.0 if one.is_recorded() else one.share for one in config.classes])
     kinds["until"][: len(shares)] = shares / shares[-1] if drawn(config.classes) else 0.0
     for kind, one in zip(kinds[len(kinds) - len(attacks) :], config.attacks, strict=True):
         kind["demand"], kind["priority"] = one.demand, one.priority
