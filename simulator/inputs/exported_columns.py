@@ -9,6 +9,7 @@ from simulator.engine.clock import MAX_NS
 from simulator.engine.words import N_
 from simulator.inputs.exported_facts import add_facts
 from simulator.inputs.exported_fit import imported_fit
+from simulator.inputs.exported_kinds import read_kinds
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.recording import Recording
 
@@ -19,14 +20,15 @@ ENDPOINTS_AT_MOST, LONGEST_NAME = 1000, 200
 def recording_from(raw: object, field: str) -> Recording:
     """A Recording from {"name", "arrival_ns": [...]}. Raises Mistake below `field`.
 
-    Optional keys: the columns "demand_ns", "asked", "endpoint", "hashed" and "failed", the names in "endpoints", "fitted" and "facts".
+    Optional keys: the columns "demand_ns", "asked", "endpoint", "hashed", "failed" and "kind", the names in "endpoints", "kinds",
+    "fitted" and "facts".
     """
     if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
         raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
     arrivals = _whole_numbers(raw.get("arrival_ns"), f"{field}.arrival_ns")
     more = {
         name: _whole_numbers(raw[name], f"{field}.{name}")
-        for name in ("demand_ns", "asked", "endpoint", "hashed", "failed")
+        for name in ("demand_ns", "asked", "endpoint", "hashed", "failed", "kind")
         if raw.get(name) is not None
     }
     if arrivals[0] != 0 or (np.diff(arrivals) < 0).any():
@@ -51,6 +53,8 @@ def recording_from(raw: object, field: str) -> Recording:
         endpoints=endpoints,
         fitted=fitted,
         failed=more.get("failed"),
+        kind=more.get("kind"),
+        kinds=read_kinds(raw.get("kinds"), more["kind"], field) if "kind" in more else (),
     )
     return add_facts(recording, raw.get("facts"), f"{field}.facts")
 

@@ -11,6 +11,7 @@ from simulator.inputs.documents import FORMAT
 from simulator.inputs.exported_columns import exported_failures
 from simulator.inputs.exported_facts import exported_facts
 from simulator.inputs.exported_fit import exported_fit
+from simulator.inputs.exported_kinds import exported_kinds
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.remote_client import Client
 from simulator.scenarios.document import ScenarioDocument, bare
@@ -63,5 +64,5 @@ def _fit(setup: Mapping[str, object] | None) -> dict[str, object]:
 def _exported(recording: Recording) -> dict[str, object]:
     columns = {name: np.ascontiguousarray(column, np.int64) for name in REPLAYED if (column := getattr(recording, name)) is not None}
     columns |= exported_failures(recording)
-    about = exported_fit(recording) | exported_facts(recording, is_own=True)
+    about = exported_fit(recording) | exported_facts(recording, is_own=True) | exported_kinds(recording)
     return {"name": recording.name, **columns, "endpoints": list(recording.endpoints), **about}

@@ -44,7 +44,7 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
     first = [failure_warning(log, work.is_replaced, work.demand_ns is not None)] if mostly_failed(log) else []
     warnings = list(dict.fromkeys([*first, *reading.warnings, *doubts(log, work), *work.notes]))
     known = {"arrival_ns": log.start_ns, "demand_ns": work.demand_ns, "duration_ns": log.duration_ns, "endpoint": log.endpoint,
-             "status": log.status, "asked": log.key, "hashed": log.hashed, "failed": beyond_status(log)}
+             "status": log.status, "asked": log.key, "hashed": log.hashed, "failed": beyond_status(log), "kind": log.kind}
     columns, shift = Columns(), 0
     columns.update({role: column for role, column in known.items() if column is not None})
     if work.start_ns is not None:
@@ -57,6 +57,6 @@ def recorded(log: Requests, name: str, servers: int | None = None, current: Curr
         name, columns["arrival_ns"], columns.get("demand_ns"), log.offset_ns + shift, list(reading.refused), reading.refused_total,
         warnings, duration_ns=columns.get("duration_ns"), endpoint=columns.get("endpoint"), endpoints=tuple(log.endpoints),
         status=columns.get("status"), asked=columns.get("asked"), reading=reading, work_is=work.source, calibration=work.calibration,
-        hashed=columns.get("hashed"), fitted=work.fitted, failed=columns.get("failed"),
+        hashed=columns.get("hashed"), fitted=work.fitted, failed=columns.get("failed"), kind=columns.get("kind"), kinds=log.kinds,
         non_idempotent_share=measure_unrepeated(methods, IDEMPOTENT), methods=methods, health_path=health_path,
         **read_facts(reading.import_report))

@@ -20,6 +20,7 @@ from simulator.runs.program_runs.storage import is_recorded, stored
 from simulator.inputs.exported_columns import exported_failures
 from simulator.inputs.exported_facts import exported_facts
 from simulator.inputs.exported_fit import exported_fit
+from simulator.inputs.exported_kinds import exported_kinds
 from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
 from simulator.inputs.documents import check_document, recordings_in
@@ -115,8 +116,8 @@ def _names_of(run: Run, keys: list[str], who: Who | None) -> dict[str, str]:
 
 def _arrays(recording) -> dict:
     """The requests of a Recording, for whoever may see the Run."""
-    demand, more = recording.demand_ns, {name: getattr(recording, name) for name in ("asked", "endpoint", "hashed")}
+    demand, more = recording.demand_ns, {name: getattr(recording, name) for name in ("asked", "endpoint", "hashed", "kind")}
     return {"name": recording.name, "arrival_ns": recording.arrival_ns, "demand_ns": demand, **exported_fit(recording),
             **{name: column for name, column in more.items() if column is not None}, **exported_failures(recording),
-            **exported_facts(recording),
+            **exported_facts(recording), **exported_kinds(recording),
             **({"endpoints": list(recording.endpoints)} if recording.endpoints else {})}

@@ -17,11 +17,12 @@ from simulator.scenarios.recordings.calibration import Calibration
 from simulator.scenarios.recordings.columns import slices
 from simulator.scenarios.recordings.fit_notes import SERVER_ERROR
 from simulator.scenarios.recordings.fitted import Fitted
+from simulator.scenarios.recordings.kinds import RequestKind
 from simulator.scenarios.recordings.packing import packed, unpacked
 from simulator.scenarios.recordings.requests import Reading
 
-COLUMNS = ("arrival_ns", "demand_ns", "duration_ns", "endpoint", "status", "asked", "hashed", "failed")
-REPLAYED = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed")
+COLUMNS = ("arrival_ns", "demand_ns", "duration_ns", "endpoint", "status", "asked", "hashed", "failed", "kind")
+REPLAYED = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed", "kind")
 """Columns that a replay depends on, and so does the digest."""
 
 SEAL = "sha256:"
@@ -73,6 +74,7 @@ class Recording:
     upgrades, event_streams: the logged requests with status 101, and those for server-sent events. Neither are among the rows,
     except in a recording of an earlier version. health_path: a path that the pool's servers always answered with 2xx, or "".
     is_sampled: a column of the log suggests that a row stands for several requests. is_mixed: the rows may be of several pools.
+    kind: places in `kinds`, the route and method of each request. Only a log that was read with a proxy configuration has them.
     """
 
     name: str
@@ -100,6 +102,8 @@ class Recording:
     health_path: str = ""
     is_sampled: bool = False
     is_mixed: bool = False
+    kind: NDArray[np.int64] | None = None
+    kinds: Sequence[RequestKind] = ()
 
     def __post_init__(self) -> None:
         """Arrays become read-only: a Recording is shared between Runs."""
@@ -120,6 +124,8 @@ class Recording:
                     whole.update(np.ascontiguousarray(some, "<i8").data)
         if self.endpoint is not None:
             whole.update("\n".join(map(sealed, self.endpoints)).encode())
+        if self.kind is not None:
+            whole.update(json.dumps(list(self.kinds)).encode())
         return whole.hexdigest()
 
     @property
@@ -187,6 +193,8 @@ class Recording:
                  "warnings": self.warnings, "endpoints": list(self.endpoints), "work_is": self.work_is,
                  "reading": self.reading and {name: getattr(self.reading, name) for name in READ}}
         about |= self.facts
+        if self.kinds:
+            about["kinds"] = list(self.kinds)
         if self.fitted:
             about["fitted"] = self.fitted.model_dump(mode="json")
         if self.reading and self.reading.import_report:
@@ -208,6 +216,7 @@ class Recording:
             about = json.loads(arrays["about"].tobytes())
             about["refused"] = [tuple(row) for row in about["refused"]]
             about["fitted"] = Fitted.model_validate(about["fitted"]) if "fitted" in about else None
+            about["kinds"] = tuple(RequestKind(*kind) for kind in about.get("kinds", ()))
             how, read = about.pop("packed", {}), about.pop("reading", None)
             columns = {name: unpacked(arrays[name], how[name]) if name in how else arrays[name] for name in COLUMNS if name in arrays.files}
         entries = [ImportEntry.model_validate(entry) for entry in about.pop("import_report", ())]

@@ -7,6 +7,7 @@ from typing import Literal
 from simulator.scenarios.import_report import ImportEntry
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.columns import Column
+from simulator.scenarios.recordings.kinds import RequestKind
 
 UNKNOWN = -1
 """The marker for a missing value in any column."""
@@ -56,6 +57,7 @@ class Requests:
     failed: bool[n], by status code or failure flag.
     method: int8[n], indices into methods.METHODS.
     health: int16[n], indices into the paths that could serve as a health check. Present with `server`.
+    kind: indices into `kinds`, if a proxy configuration came with the log.
     """
 
     start_ns: Column
@@ -77,3 +79,5 @@ class Requests:
     failed: Column | None = None
     method: Column | None = None
     health: Column | None = None
+    kind: Column | None = None
+    kinds: Sequence[RequestKind] = ()

@@ -29,7 +29,7 @@ REST_BYTES = 32 * 1024 * 1024
 LONG_BYTES = 64 * 1024
 CHUNK_BYTES = 256 * 1024
 
-COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed", "failed")
+COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed", "failed", "kind")
 LONG_PART = re.compile(
     rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?>\s*+\{[^{}]*+\}\s*+,?)*+\s*+\])'
     rb'|data"\s*+:\s*+("%b[A-Za-z0-9+/=]*+"))' % ("|".join(COLUMNS).encode(), b64encode(b"distviz-program/1\n"))
