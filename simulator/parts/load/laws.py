@@ -167,7 +167,7 @@ def mean_demand_ns(service, recorded: np.ndarray) -> float:
 def recorded_requests(config, inputs: dict) -> np.ndarray:
     """int64[2, m]: arrival (sped up) and demand of each recorded request; m = 0 where nothing is recorded.
 
-    Where a class has an endpoint, int64[3, m]: the class of each request's endpoint as well, -1 where it has none.
+    Where a class has an endpoint or a kind, int64[3, m]: the class of each request as well, -1 where it has none.
     InputMissing where `inputs` lacks the recording, or where it does not hold what is needed.
     """
     if config.arrivals.law != "recorded":
@@ -185,9 +185,34 @@ def recorded_requests(config, inputs: dict) -> np.ndarray:
 
 
 def _recorded_classes(classes, recording) -> list[np.ndarray]:
-    """[int64[m]]: the class that each request's endpoint has, -1 where it has none; [] where no class has an endpoint."""
-    if not any(one.endpoint for one in classes):
+    """[int64[m]]: each request's class by its endpoint or else its kind, -1 where it has none; [] where no class has either."""
+    if not any(request_class.is_recorded() for request_class in classes):
         return []
+    by_endpoint = _classes_by_endpoint(classes, recording)
+    found = np.where(by_endpoint >= 0, by_endpoint, _classes_by_kind(classes, recording))
+    if all(request_class.is_recorded() for request_class in classes) and (found < 0).any():
+        raise InputMissing("config.classes", N_("Some endpoints have no request class. Add a catch-all class (one with no endpoint set) "
+                                                "for their requests."))
+    return [found]
+
+
+def _classes_by_kind(classes, recording) -> np.ndarray | int:
+    """The class of each request's route and method, or -1. A resampled recording may lack a rare kind, so that is no error."""
+    numbered = [(index, request_class.kind) for index, request_class in enumerate(classes) if request_class.kind is not None]
+    if not numbered:
+        return -1
+    if getattr(recording, "kind", None) is None:
+        raise InputMissing("config.classes", N_("The requests in this recording have no routes and methods."))
+    class_of = np.full(1 + max(int(recording.kind.max(initial=0)), *(kind for _index, kind in numbered)), -1)
+    for index, kind in numbered:
+        class_of[kind] = index
+    return class_of[recording.kind]
+
+
+def _classes_by_endpoint(classes, recording) -> np.ndarray | int:
+    """The class of each request's endpoint, or -1."""
+    if not any(one.endpoint for one in classes):
+        return -1
     if getattr(recording, "endpoint", None) is None:
         raise InputMissing("config.classes", N_("The requests in this recording have no endpoints."))
     class_of = np.full(len(recording.endpoints), -1)
@@ -198,10 +223,7 @@ def _recorded_classes(classes, recording) -> list[np.ndarray]:
                 sentence = N_("This recording has no requests for {endpoint}.")
                 raise InputMissing(f"config.classes.{index}.endpoint", sentence, endpoint=one.endpoint)
             class_of[place] = index
-    if all(one.endpoint for one in classes) and (class_of < 0).any():
-        raise InputMissing("config.classes", N_("Some endpoints have no request class. Add a catch-all class (one with no endpoint set) "
-                                                "for their requests."))
-    return [class_of[recording.endpoint]]
+    return class_of[recording.endpoint]
 
 
 def expected_arrivals(config, duration_ns: int, inputs: dict, answer_ns: float) -> float:

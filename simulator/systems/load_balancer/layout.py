@@ -21,7 +21,7 @@ CELLS = _record(
     "factor carry base_expected",
 )
 """The single numbers that change. room: so many events may pass before it asks for more, or says what changed; on_the_way: size of the heap;
-timeout, warm: in ns (-1: no timeout); area (request-ns in the system, see kernel/counters.py) and sojourn (summed time
+timeout (of the main route), warm: in ns (-1: no timeout); area (request-ns in the system, see kernel/counters.py) and sojourn (summed time
 in system of the requests that count and are over) since Python last took them away. The arrivals have a clock of their
 own, the nominal one, which runs `factor` times as fast as simulated time; the two showed base_nominal
 and base when the load last changed; drawn, carry: the nominal time up to which arrivals are drawn, in
@@ -36,9 +36,9 @@ reached a server once more; unrepeatable, unrepeatable_harmed: see count_unrepea
 
 RULES = _record(
     "timed ordered restless watchful pooled fronted observes watches guarded sheds cancels zoned cross serves truthful tables several balancers placement population "
-    "tries retrier retry_on try_timeout backoff backoff_most concurrent_at_least hedges hedge_after "
+    "retrier has_routes concurrent_at_least hedges hedge_after "
     "curved closed think_law fan_out kinds classes routed lookup_ttl selects narrows reuses pool_size reuses_oldest "
-    "faulty connect_timeout retry_statuses idempotent_only counts_repeats queues_checks sessions max_age caches",
+    "faulty counts_repeats queues_checks sessions max_age caches",
     "budget skew zipf_low zipf_high curve_repeat curve_each think non_idempotent session_mean miss_work streamed_above",
     "arrivals_key service_key strategy_key source_key placement_key backoff_key stop_key episode_key members_key "
     "cancel_key think_key class_key method_key error_key session_key",
@@ -54,12 +54,12 @@ fronted: balancers do more than choose, or one has crashed;
 selects: the candidate servers depend on the request (kernel/selection.py); narrows: the strategy gets only those;
 reuses: balancers reuse connections that servers close when idle (kernel/keep_alive.py);
 faulty: an Action has made a server return errors or unreachable, or an attack has streams or errors; streamed_above: in ns, or -1;
-retry_statuses: a bit for each status, from FIRST_STATUS;
+has_routes: some class takes another route than the main one (kernel/route_state.py);
 counts_repeats: non-idempotent requests may have several attempts; queues_checks: see kernel/queued_checks.py;
 sessions: they end (kernel/sessions.py); caches: servers have one (kernel/server_cache.py);
 several: a request may have more than one attempt, or an attempt a time limit;
 placement: how requests are spread over the balancers; population: of the sources (0: each request has its
-own); tries: attempts at most; retrier: who tries again; retry_on: a bit for each outcome; times in ns. curved: arrivals follow a curve, which repeats
+own); retrier: who tries again; times in ns. curved: arrivals follow a curve, which repeats
 after curve_repeat ns (0: never) with curve_each arrivals to be expected each time; closed: the number of
 clients that think for `think` ns on average (0: arrivals are open); fan_out: parts of a request; kinds:
 classes of requests and attacks (0: all requests are alike); classes: of them, how many are classes; routed:
@@ -73,7 +73,7 @@ REQUEST = _joined(
             "stage next of open in_flight route picked connected", "demand"),
     _record("later earlier deadline_sequence left given_up ahead is_retry try_timer pending made settled sibling retry_timer hedge_timer "
             "cancel cancelled priority gathered order left_child right epoch entry "
-            "tried_low tried_high stays_at stays_on_route avoids line queued_at queue_timer closes status silent_since delivered",
+            "tried_low tried_high stays_at stays_on_route avoids line queued_at queue_timer closes status silent_since delivered via",
             "finish hit_demand"),
 )
 """An attempt of a request in the system. answer: what it is coming back with; next: behind it in a queue
@@ -93,7 +93,7 @@ other attempt, and there the one before (-1: none); gathered: what the parts of 
 brought so far; tried_low .. avoids: where its retries go (kernel/retry_targets.py); line, queued_at: its place in the
 proxy's queues (kernel/proxy_queue.py); closes: when its server closes the connection that it reuses (-1: a new one);
 status: of an error response; silent_since: when its first packet vanished; delivered: a server has received an attempt of the request;
-hit_demand: its demand without a miss penalty. A timer is the sequence number of its event, -1 where
+hit_demand: its demand without a miss penalty; via: its row of `routes`. A timer is the sequence number of its event, -1 where
 there is none: an event of another number is void."""
 ROW = REQUEST.names[:15]
 """What is kept of an attempt that is over, in this order; -1 as `attempt`: only an error on its way, not kept."""
@@ -126,10 +126,10 @@ GROUP = _record("discipline stop_law slowed episodes warm_every zone max_connect
 max_connections, max_fails: 0 for no limit; fail_timeout: in whole seconds; keep_alive: their idle timeout (-1: none); idle_lifetime: how
 long a balancer keeps an idle connection to one of them, until its own timeout or the server's FIN."""
 
-KIND = _record("priority group route sent latency_min latency_max stream fails", "until demand")
+KIND = _record("priority group route sent latency_min latency_max stream fails via", "until demand non_idempotent streamed_above")
 """A class of requests, or an attack. group: whose servers it is served by (-1: all); route: the number of that route (0: all servers); sent: requests that count; until:
 the share of requests that are of this class or one before it; demand: how many times the work it is; stream: how long it holds a
-connection, in ns (0: it is no stream); fails: every server answers it with an error."""
+connection, in ns (0: it is no stream); fails: every server answers it with an error; via: its row of `routes`."""
 
 ATTACK = _record("start end sent sources", "gap", "key")
 """Requests on top of those of the arrival law: from start to end (ns), one every `gap` ns on average."""
@@ -203,6 +203,7 @@ State = namedtuple("State", (
     "idle_pools",  # IDLE_POOL[b, n], or [b, 0] unless the rule `reuses` is set
     "idle",        # IDLE_CONNECTION[b, n * pool_size], or [b, 0] likewise
     "policy",      # POLICY[1]: see kernel/proxy_state.py
+    "routes",      # ROUTE[1 + other routes]: see kernel/route_state.py
     "lines",       # LINE[b, 2 + n], or [b, 0] unless the rule `selects` is set
     "sources",     # int64[2, m]: source and hash key of each recorded request, or [2, 0] where sources are drawn
     "resolved",    # RESOLVED[sources], or [0] where nobody asks DNS
@@ -245,7 +246,7 @@ IN_TURN, AT_RANDOM, BY_SOURCE, DNS, ANYCAST, IN_RUNS = range(6)
 """placement."""
 RUN_LENGTH = 16
 """Connections that an NGINX worker accepts before the next one has its turn (NGINX 1.22, ngx_event_accept.c)."""
-LEG_END, TRY_TIMEOUT, RETRY, HEDGE, SHEDDING, CANCEL, THOUGHT, STRIKE, DISPATCH, QUEUE_TIMEOUT, SLOT_RELEASE = range(11)
+LEG_END, TRY_TIMEOUT, RETRY, HEDGE, SHEDDING, CANCEL, THOUGHT, STRIKE, DISPATCH, QUEUE_TIMEOUT, SLOT_RELEASE, ROUTE_TIMEOUT = range(12)
 STOP, SLOWNESS, WARMING, IDLE, FAILOVER = range(32, 37)
 """kind of an event in the heap; from STOP on those of servers and balancers."""
 FIFO, SHARING, PRIORITY = range(3)

@@ -7,7 +7,7 @@ from simulator.judges.recorded_load import NOTHING, RecordedLoad, beyond, record
 from simulator.judges.stability import Stability
 from simulator.parts.load.workload import KIND_ROW
 from simulator.parts.sums import plain_sum
-from simulator.systems.load_balancer.config.workload import drawn
+from simulator.systems.load_balancer.config.workload import drawn, has_several_attempts
 from simulator.systems.load_balancer.kernel.proxy_state import selects_per_request
 from simulator.systems.load_balancer.layout import OUTCOMES, TOTAL
 from simulator.systems.load_balancer.standby import is_active
@@ -103,7 +103,8 @@ def _scale(config) -> float:
 
 def _adapts(config) -> bool:
     """Whether the load may change, or not reach the servers, or they be faster, so that more may be offered than is done."""
-    cancels = config.hedging.cancel != "never" and (config.timeout_ms is not None or config.retries.try_timeout_ms is not None)
+    gives_up = any(route.timeout_ms is not None or route.retries.try_timeout_ms is not None for route in config.list_taken_routes())
+    cancels = config.hedging.cancel != "never" and gives_up
     return (
         config.arrivals.law == "closed" or any(group.slowness.every_s is not None and group.slowness.factor < 1.0 for group in config.servers)
         or any(one.group is not None for one in config.classes) or config.balancers.cache.on or config.scaling.maximum is not None or cancels
@@ -123,8 +124,9 @@ def _limited(config) -> bool:
 
 def _spares(config) -> bool:
     """Whether a client that gives up may spare a server the work."""
-    return config.timeout_ms is not None and (
-        config.balancers.kind.name == "layer_7" or config.timeout_ms <= _longest_ms(config.client_delay))
+    timeouts_ms = [route.timeout_ms for route in config.list_taken_routes() if route.timeout_ms is not None]
+    return bool(timeouts_ms) and (
+        config.balancers.kind.name == "layer_7" or min(timeouts_ms) <= _longest_ms(config.client_delay))
 
 
 def _longest_ms(delay) -> float:
@@ -134,7 +136,7 @@ def _longest_ms(delay) -> float:
 
 def _blind(config) -> bool:
     """Whether every server is given an equal share, whatever becomes of it: nothing takes one out, and nothing is tried twice."""
-    several = config.retries.retries or config.retries.try_timeout_ms is not None or config.hedging.after_ms is not None
+    several = has_several_attempts(config)
     near = config.zones.count > 1 and config.zones.routing != "any"
     return (config.strategy.name in BLIND and config.balancers.kind.name in ("ideal", "layer_7")
             and not (several or near or config.health.on or config.outliers.on or selects_per_request(config)))

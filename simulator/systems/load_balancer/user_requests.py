@@ -56,9 +56,10 @@ def count_unrepeatable(run: Judged, late_ns: int) -> Harmed | None:
     state = run.state
     if not state.rules["counts_repeats"][0]:
         return None
-    key, share = int(state.rules["method_key"][0]), float(state.rules["non_idempotent"][0])
-    numbers = state.pool["k"][_find_overdue(run, late_ns)].tolist()
-    overdue = sum(not number >> FIRST_ATTACK and uniform(key, number) < share for number in numbers)
+    key, rows = int(state.rules["method_key"][0]), state.pool[_find_overdue(run, late_ns)]
+    shares = state.kinds["non_idempotent"][rows["kind"]] if len(state.kinds) else state.rules["non_idempotent"].repeat(len(rows))
+    drawn = zip(rows["k"].tolist(), shares.tolist(), strict=True)
+    overdue = sum(not number >> FIRST_ATTACK and uniform(key, number) < share for number, share in drawn)
     return Harmed(int(state.cells["unrepeatable"][0]) + overdue, int(state.cells["unrepeatable_harmed"][0]) + overdue)
 
 

@@ -53,3 +53,14 @@ def drawn_proxy(draw: random.Random, options: dict) -> dict:
     if draw.random() < 0.2:
         found["balancers"] = options["balancers"] | {"count": 3, "placement": "in_runs"}
     return found
+
+
+def drawn_routes(draw: random.Random, options: dict) -> dict:
+    """`options` with three more routes, some with a longer timeout than the main one or none, and a class on each."""
+    routes = [{"timeout_ms": draw.choice([None, 8, 30, 400]), "retries": {
+        "retries": draw.choice([0, 1, 3]), "try_timeout_ms": draw.choice([None, 4, 20]), "backoff_ms": draw.choice([0, 5]),
+        "retry_on": draw.sample(["timeout", "crashed", "refused", "rejected"], 3), "wait_ms": draw.choice([None, 15]),
+        "target": draw.choice(["any", "untried", "same", "redispatch"]), "redispatch_every": draw.choice([-1, 0, 2]),
+        "within_ms": draw.choice([None, 25])}} for _route in range(3)]
+    classes = [{"route": route, "demand": draw.choice([0.5, 1, 2]), "non_idempotent_share": draw.choice([None, 0, 1])} for route in range(4)]
+    return options | {"routes": routes, "classes": classes, "fan_out": 1}

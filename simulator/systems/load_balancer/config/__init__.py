@@ -169,7 +169,7 @@ class Hedging(Option, title=N_("Hedging")):
         None, N_("Hedging delay"), "ms", ge=0, le=3_600_000, source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
         about=N_("How long to wait for a response before sending each hedged request. Empty: no hedging."))
     cancel: Literal["never", "on_answer", "on_start"] = quantity(
-        "never", N_("Cancel other attempts"), when="after_ms!=null | /retries.try_timeout_ms | /retries.retries | /timeout_ms",
+        "never", N_("Cancel other attempts"), when="after_ms!=null | /retries.try_timeout_ms | /retries.retries | /timeout_ms | /routes",
         labels={"never": N_("Never"), "on_answer": N_("On the first response"), "on_start": N_("When one starts (tied requests)")},
         source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
         about=N_("When to cancel the remaining attempts of a hedged request. Attempts that a server is already processing are not "
@@ -208,7 +208,7 @@ class Config(Option, title=N_("Load balancer")):
         about=N_("The fraction of requests, such as POSTs, that must not be repeated. They are never retried after a reset on a reused "
                  "connection; for other failures, see “Repeat only idempotent requests”."))
     streamed_above_ms: float | None = quantity(
-        None, N_("Streamed responses"), "ms", when="retries.try_timeout_ms", ge=0, le=MAX_TIME_MS, omit_default=True,
+        None, N_("Streamed responses"), "ms", when="retries.try_timeout_ms | routes", ge=0, le=MAX_TIME_MS, omit_default=True,
         source=f"{NGINX_PROXY}, proxy_read_timeout; {HAPROXY}, 4.2, timeout server",
         about=N_("A request with a longer service time streams its response, like a download. Each part restarts the per-attempt "
                  "timeout, so that only limits the time until the response begins. Empty: no response is streamed."))
@@ -268,6 +268,16 @@ class Config(Option, title=N_("Load balancer")):
     def list_routes(self) -> list[Route]:
         """Every route by its number, so the main route is first."""
         return [Route(retries=self.retries, timeout_ms=self.timeout_ms), *self.routes]
+
+    def list_taken_routes(self) -> list[Route]:
+        """The main route, and the others that some request class takes."""
+        taken = {0, *(request_class.route for request_class in self.classes)}
+        return [route for number, route in enumerate(self.list_routes()) if number in taken]
+
+    def list_non_idempotent_shares(self) -> list[float]:
+        """The fraction of each class's requests that must not be repeated. Without classes, that of all requests."""
+        shares = [request_class.non_idempotent_share for request_class in self.classes] or [None]
+        return [self.non_idempotent_share if share is None else share for share in shares]
 
     def active_counts(self) -> dict[int, int]:
         """The size of each server group that is neither backup nor disabled, by index."""

@@ -7,6 +7,7 @@ from pydantic import Field
 from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import strategies
 from simulator.parts.options import CHOSEN, Option, quantity
+from simulator.systems.load_balancer.config.proxy import MAX_TIME_MS
 
 CLASSES_AT_MOST = 32
 MAX_ROUTES = 31
@@ -40,6 +41,9 @@ class RequestClass(Option, title=N_("Request classes")):
     non_idempotent_share: float | None = quantity(
         None, N_("Non-idempotent requests"), ge=0, le=1, omit_default=True,
         about=N_("The fraction of this class's requests that must not be repeated. Empty: as set for all requests."))
+    streamed_above_ms: float | None = quantity(
+        None, N_("Streamed responses"), "ms", ge=0, le=MAX_TIME_MS, omit_default=True, when="/retries.try_timeout_ms | /routes",
+        about=N_("A request of this class with a longer service time streams its response. Empty: as set for all requests."))
     kind: int | None = quantity(
         None, N_("Recorded route and method"), ge=0, le=1_000_000, omit_default=True, when="/arrivals.law=recorded",
         about=N_("The number that the recording gives to a route and method. All its requests are assigned to this class. "
@@ -63,8 +67,15 @@ def drawn(classes: list[RequestClass]) -> list[RequestClass]:
 def only_told_apart(config) -> bool:
     """Whether classes change nothing but how requests are counted."""
     alike = {(one.demand, one.group) for one in config.classes} == {(1.0, None)} and len({one.priority for one in config.classes}) == 1
-    treated_apart = any(request_class.route or request_class.non_idempotent_share is not None for request_class in config.classes)
+    own = {(kind.route, kind.non_idempotent_share, kind.streamed_above_ms) for kind in config.classes}
+    treated_apart = own != {(0, None, None)}
     return alike and not treated_apart and not config.attacks
+
+
+def has_several_attempts(config) -> bool:
+    """Whether some request may be retried or hedged, or its attempts have a time limit."""
+    policies = [route.retries for route in config.list_taken_routes()]
+    return any(retries.retries or retries.try_timeout_ms is not None for retries in policies) or config.hedging.after_ms is not None
 
 
 def by_zone(config) -> bool:

@@ -11,7 +11,9 @@ from simulator.systems.load_balancer.kernel.discovery import find_balancer
 from simulator.systems.load_balancer.kernel.scheduling import inline, later, plain, take_row, take_sequence, travel
 from simulator.systems.load_balancer.kernel.sessions import renew_session
 from simulator.systems.load_balancer.kernel.streams import is_stream
-from simulator.systems.load_balancer.layout import AHEAD, CLIENT, CLIENT_OUT, FIRST_ATTACK, IN_SYSTEM, LEG_END, STRIKE, THOUGHT, TO_BALANCER
+from simulator.systems.load_balancer.layout import (
+    AHEAD, CLIENT, CLIENT_OUT, FIRST_ATTACK, IN_SYSTEM, LEG_END, ROUTE_TIMEOUT, STRIKE, THOUGHT, TO_BALANCER,
+)
 
 
 @plain
@@ -76,7 +78,7 @@ def be_of_kind(s, c, r):
     attack = request.k >> FIRST_ATTACK
     request.kind = rules.kinds - len(s.attacks) + attack - 1 if attack > 0 else class_of(rules, s.kinds, s.recorded, request.k)
     kind = s.kinds[np.uint64(request.kind)]
-    request.priority = kind.priority
+    request.priority, request.via = kind.priority, kind.via
     request.demand *= kind.demand
     kind.sent += c.now >= c.warm
 
@@ -99,7 +101,9 @@ def expect_several(s, r):
 @inline
 def watch_deadline(s, c, r):
     """The client of request r may give up."""
-    if c.timeout >= 0:
+    if s.rules[0].has_routes and s.pool[r].via > 0:
+        watch_route_deadline(s, c, r)
+    elif c.timeout >= 0:
         request = s.pool[r]
         request.deadline_sequence = take_sequence(c)
         request.later, request.earlier = -1, c.last_deadline
@@ -108,6 +112,14 @@ def watch_deadline(s, c, r):
         else:
             c.first_deadline = r
         c.last_deadline = r
+
+
+@plain
+def watch_route_deadline(s, c, r):
+    """The list of deadlines is ordered only because they share one timeout, so a request on another route gets a timer."""
+    timeout = s.routes[np.uint64(s.pool[r].via)].timeout
+    if timeout >= 0:
+        s.pool[r].deadline_sequence = later(s, c, c.now + timeout, ROUTE_TIMEOUT, np.int64(r))
 
 
 @inline

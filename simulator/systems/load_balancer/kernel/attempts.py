@@ -29,9 +29,10 @@ from simulator.systems.load_balancer.layout import (
 def watch_attempt(s, r):
     """Whoever tries begins to wait for attempt r."""
     c, rules, request = s.cells[0], s.rules[0], s.pool[r]
-    if rules.try_timeout >= 0:
-        request.try_timer = later(s, c, c.now + rules.try_timeout, TRY_TIMEOUT, r)
-    if request.attempt == 0 and rules.hedges > 0 and (not rules.idempotent_only or is_idempotent(s, request)):
+    route = s.routes[np.uint64(request.via)]
+    if route.try_timeout >= 0:
+        request.try_timer = later(s, c, c.now + route.try_timeout, TRY_TIMEOUT, r)
+    if request.attempt == 0 and rules.hedges > 0 and (not route.idempotent_only or is_idempotent(s, request)):
         request.hedge_timer = later(s, c, c.now + rules.hedge_after, HEDGE, r)
 
 
@@ -88,8 +89,8 @@ def within_budget(s):
 @plain
 def try_later(s, c, failed, whole, answer):
     """Retry number `made` will begin after its back-off."""
-    rules = s.rules[0]
-    most = min((2.0 ** whole.made - 1.0) * rules.backoff, float(rules.backoff_most))
+    rules, route = s.rules[0], s.routes[np.uint64(whole.via)]
+    most = min((2.0 ** whole.made - 1.0) * route.backoff, float(route.backoff_most))
     wait = laws.whole(most * uniform(rules.backoff_key, whole.k + (whole.made << ATTEMPT_DRAWS)))
     if rules.selects:
         wait = plan_retry(s, failed, whole, answer, wait)
@@ -121,7 +122,7 @@ def another_attempt(s, p, is_retry):
     request.k, request.sent, request.demand, request.source = whole.k, c.now, whole.demand, whole.source
     if rules.caches:
         request.demand = whole.hit_demand
-    request.priority = whole.priority
+    request.via = whole.via
     request.outcome = request.answer = IN_SYSTEM
     request.at_server = request.start = request.depart = request.back = request.done = request.server = -1
     request.in_flight = request.given_up = request.connected = 0

@@ -66,7 +66,9 @@ def end_request(s, p, server, outcome):
     count_outcome(s, p, server, outcome)
     if s.rules[0].counts_repeats:
         count_unrepeatable(s, whole, outcome)
-    if s.cells[0].timeout >= 0:
+    if s.rules[0].has_routes and whole.via > 0:
+        whole.deadline_sequence = -1
+    elif s.cells[0].timeout >= 0:
         unlink_deadline(s, p)
     if s.rules[0].several:
         settle(s.cells[0], whole)
@@ -83,9 +85,8 @@ def think(s, whole):
 
 
 @plain
-def give_up(s, c):
-    """The earliest deadline has come: its client gives up. What is under way goes on."""
-    p = np.uint64(c.first_deadline)
+def give_up(s, c, p):
+    """The deadline of request p has come: its client gives up. What is under way goes on."""
     whole = s.pool[p]
     end_request(s, p, whole.server, TIMED_OUT)
     if whole.in_flight:

@@ -2,7 +2,7 @@
 
 Events are ordered by (time, sequence in which they were scheduled). There are four sources of
 them: the next arrival, the tournament of departures, the heap of messages on their way and of
-timers, and the list of deadlines (one constant timeout, so the order of sending is the order of
+timers, and the list of deadlines (the main route's timeout, so the order of sending is the order of
 the deadlines). A leg without delay takes no event: the request is there at once.
 
 The loop can stop anywhere between two events and go on later with the very same result. It stops
@@ -94,7 +94,7 @@ def happen(s, c, kind):
     if kind == DEPARTURE:
         return vacate(s, c), AT_SERVER
     if kind == DEADLINE:
-        give_up(s, c)
+        give_up(s, c, np.uint64(c.first_deadline))
         return np.uint64(0), WAITING
     first = s.heap[0]
     event, what, sequence = first.kind, first.what, first.sequence

@@ -14,15 +14,16 @@ from simulator.parts.load.workload import THINKING, zipf_areas
 from simulator.parts.jit.records import MESSAGE, concatenate, empty_tree, rebuild
 from simulator.systems.load_balancer.actions import UP
 from simulator.systems.load_balancer.config.weights import set_weight, strategy_params
-from simulator.systems.load_balancer.config.workload import by_zone, drawn, names, own_groups, routes
+from simulator.systems.load_balancer.config.workload import by_zone, drawn, has_several_attempts, names, own_groups, routes
 from simulator.systems.load_balancer.kernel.balancer_arrays import is_fronted, new_fronts
 from simulator.systems.load_balancer.kernel.proxy_state import NO_SOURCES, PER_SERVER, empty_lines, new_policy, selects_per_request
-from simulator.systems.load_balancer.kernel.server_health import STANDING, new_bucket, new_guard, new_standing, new_watch, status_bits
+from simulator.systems.load_balancer.kernel.route_state import new_routes
+from simulator.systems.load_balancer.kernel.server_health import STANDING, new_bucket, new_guard, new_standing, new_watch
 from simulator.systems.load_balancer.kernel.workspace import borrowed
 from simulator.systems.load_balancer.layout import (
-    AHEAD, ATTACK, BALANCER, CELLS, DISCIPLINES, FIFO, GROUP, IDLE_CONNECTION, IDLE_POOL, KIND, LEG, LEGS, NODE, OUTCOMES,
-    OUTCOMES_AT_MOST, RESET, RESOLVED, ROW, RULES, SLOT, UPSTREAM, WARM_STEPS, State, empty_pool, empty_strategy_memory,
-    CACHE_ENTRY, CONNECT_TIMEOUT, SERVER_CACHE,
+    AHEAD, ATTACK, BALANCER, CELLS, DISCIPLINES, FIFO, GROUP, IDLE_CONNECTION, IDLE_POOL, KIND, LEG, LEGS, NODE,
+    OUTCOMES_AT_MOST, RESOLVED, ROW, RULES, SLOT, UPSTREAM, WARM_STEPS, State, empty_pool, empty_strategy_memory,
+    CACHE_ENTRY, SERVER_CACHE,
 )
 
 PLACEMENTS = ("in_turn", "at_random", "by_source", "dns", "anycast", "in_runs")
@@ -97,6 +98,7 @@ def _unsown(config, asked: np.ndarray, keep: bool) -> State:
         cache_entries=np.zeros((0, 1 + config.server_cache.on * config.server_cache.capacity), CACHE_ENTRY),
         session_ends=np.zeros(config.sources.population * _sessions_end(config), np.int64),
         idle_pools=np.zeros((balancers, 0), IDLE_POOL), idle=np.zeros((balancers, 0), IDLE_CONNECTION),
+        routes=new_routes(config),
         policy=new_policy(config), lines=empty_lines(balancers, PER_SERVER * selects_per_request(config)), sources=NO_SOURCES,
         resolved=np.zeros(config.sources.population if config.balancers.placement == "dns" else 0, RESOLVED),
         table=np.zeros((routes(config), config.sources.population if strategy.cookies else 0), np.int64),
@@ -217,14 +219,12 @@ def _rules(config) -> np.ndarray:
     rules["population"], rules["skew"] = config.sources.population, config.sources.skew
     rules["zipf_low"], rules["zipf_high"] = zipf_areas(config.sources.population, config.sources.skew)
     retries, hedging = config.retries, config.hedging
-    rules["tries"], rules["retrier"] = 1 + retries.retries, RETRIERS.index(retries.retrier)
+    rules["retrier"] = RETRIERS.index(retries.retrier)
     _rules_of_retries(rules, config)
     _rules_of_affinity(rules, config)
     if config.reuses_connections():
         rules["reuses"] = 1
         rules["pool_size"], rules["reuses_oldest"] = config.keep_alive.pool_size, config.keep_alive.reuse == "fifo"
-    rules["try_timeout"] = -1 if retries.try_timeout_ms is None else laws.whole(retries.try_timeout_ms * MS)
-    rules["backoff"], rules["backoff_most"] = laws.whole(retries.backoff_ms * MS), laws.whole(retries.backoff_most_ms * MS)
     rules["budget"] = -1.0 if retries.budget is None else retries.budget
     rules["concurrent_at_least"] = retries.concurrent_at_least
     rules["hedges"] = 0 if hedging.after_ms is None else hedging.hedges
@@ -237,29 +237,22 @@ def _rules(config) -> np.ndarray:
     rules["guarded"] = (config.rate_limit.rate_per_s is not None or config.breakers.max_requests is not None
                         or config.slow_start.window_ms is not None)
     _rules_of_work(rules, config)
-    rules["several"] = (rules["tries"] > 1) | (rules["try_timeout"] >= 0) | (rules["hedges"] > 0) | (rules["fan_out"] > 1)
+    rules["several"] = has_several_attempts(config) or config.fan_out > 1
     rules["ordered"] = any(group.discipline != "fifo" for group in config.servers)
     rules["restless"] = any(group.stops.every_s or group.slowness.every_s or group.warm_up.factor > 1 for group in config.servers)
     rules["queues_checks"] = config.health.on and config.health.queued and not config.health.connect_only
     rules["watchful"] = config.health.on or config.outliers.on
     rules["timed"] = sum(rules[name] for name in ("several", "restless", "watchful", "fronted", "closed", "sheds", "selects")) + len(config.attacks) > 0
+    rules["timed"] |= rules["has_routes"]
     return rules
 
 
 def _rules_of_retries(rules: np.ndarray, config) -> None:
-    retries = config.retries
-    outcomes = {OUTCOMES.index(outcome) for outcome in retries.retry_on}
-    if "crashed" in retries.retry_on:
-        outcomes.add(RESET)
-    # To NGINX a connect timeout is a timeout. To the other proxies it is a failure to connect.
-    is_nginx = retries.target == "untried" and config.passive.on
-    if "timeout" in retries.retry_on or ("refused" in retries.retry_on and not is_nginx):
-        outcomes.add(CONNECT_TIMEOUT)
-    rules["retry_on"], rules["retry_statuses"] = sum(1 << outcome for outcome in sorted(outcomes)), status_bits(retries.statuses)
-    rules["connect_timeout"] = -1 if retries.connect_timeout_ms is None else laws.whole(retries.connect_timeout_ms * MS)
-    rules["non_idempotent"], rules["idempotent_only"] = config.non_idempotent_share, retries.idempotent_only
-    rules["streamed_above"] = -1.0 if config.streamed_above_ms is None else config.streamed_above_ms * MS
-    rules["counts_repeats"] = config.non_idempotent_share > 0 and (retries.retries > 0 or config.hedging.after_ms is not None)
+    routes = config.list_taken_routes()
+    rules["has_routes"], rules["non_idempotent"] = len(routes) > 1, config.non_idempotent_share
+    rules["streamed_above"] = _streamed_above(config)
+    repeats = any(route.retries.retries for route in routes) or config.hedging.after_ms is not None
+    rules["counts_repeats"] = repeats and any(config.list_non_idempotent_shares())
 
 
 def _rules_of_affinity(rules: np.ndarray, config) -> None:
@@ -327,6 +320,7 @@ def _work(config) -> dict:
         if one is not None:
             kind["demand"], kind["priority"], kind["group"] = one.demand, one.priority, -1 if one.group is None else one.group - 1
             kind["route"] = 0 if one.group is None else 1 + own_groups(config).index(one.group)
+    _write_class_facts(kinds, config)
     shares = np.cumsum([0.0 if one.is_recorded() else one.share for one in config.classes])
     kinds["until"][: len(shares)] = shares / shares[-1] if drawn(config.classes) else 0.0
     for kind, one in zip(kinds[len(kinds) - len(attacks) :], config.attacks, strict=True):
@@ -335,6 +329,19 @@ def _work(config) -> dict:
     return {"curve": cumulated(config.arrivals)[0] if config.arrivals.law == "curve" else np.zeros((4, 1)), "kinds": kinds,
             "by_kind": np.zeros((len(kinds), OUTCOMES_AT_MOST), np.int64), "attacks": attacks,
             "kind_latency": np.zeros((len(kinds), BUCKETS, 2), np.int64)}
+
+
+def _write_class_facts(kinds: np.ndarray, config) -> None:
+    """What a class does not set, and an attack cannot, is as for all requests."""
+    kinds["non_idempotent"], kinds["streamed_above"] = config.non_idempotent_share, _streamed_above(config)
+    for kind, request_class, share in zip(kinds, config.classes, config.list_non_idempotent_shares(), strict=False):
+        kind["via"], kind["non_idempotent"] = request_class.route, share
+        if request_class.streamed_above_ms is not None:
+            kind["streamed_above"] = _streamed_above(request_class)
+
+
+def _streamed_above(options) -> float:
+    return -1.0 if options.streamed_above_ms is None else options.streamed_above_ms * MS
 
 
 def _legs(config) -> np.ndarray:

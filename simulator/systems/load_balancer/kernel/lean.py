@@ -32,6 +32,7 @@ PLAIN = dict.fromkeys(
         "reuses",
         "faulty",
         "counts_repeats",
+        "has_routes",
         "queues_checks",
         "sessions",
         "caches",

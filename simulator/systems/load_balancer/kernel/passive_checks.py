@@ -50,7 +50,7 @@ def note_result(s: Kernel, request: Attempt, outcome: int) -> None:
     rules, server = s.rules[0], np.uint64(request.server)
     standing = s.standing[np.uint64(request.balancer), server]
     timed_out = outcome == TIMED_OUT and rules.several != 0 and rules.retrier == BALANCER and request.given_up != 0
-    if timed_out or (s.policy[0].failures >> outcome) & 1:
+    if timed_out or (s.routes[np.uint64(request.via)].failures >> outcome) & 1:
         standing.failures += 1
         standing.failed_at = standing.checked_at = second(s)
     elif standing.failed_at < standing.checked_at:

@@ -6,18 +6,14 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.clock import MS
-from simulator.parts.balancing.outcomes import CONNECT_TIMEOUT, CRASHED, ERROR, REFUSED, REJECTED, RESET
 from simulator.parts.balancing.proxy_hashes import RECORDED
 from simulator.parts.balancing.strategies import named
 from simulator.parts.jit.records import record
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.config import Config
 
-POLICY = record(
-    "queues queue_limit queue_timeout max_in_flight when_full first_backup passive failures target redispatch_every "
-    "wait within wait_always limits_connections"
-)
-"""Constants of a run; times in ns, -1 for no limit. failures: a bit for each outcome that counts towards max_fails."""
+POLICY = record("queues queue_limit queue_timeout max_in_flight when_full first_backup passive limits_connections")
+"""Constants of a run; times in ns, -1 for no limit."""
 
 LINE = record("head tail length freed")
 """A FIFO queue of attempts in a balancer, linked by `next`. freed: its server may have a free connection and has not looked for work."""
@@ -30,31 +26,25 @@ SKIP_FULL, WAIT_FOR_SERVER, WAIT_FOR_ANY = range(3)
 TARGETS = ("any", "untried", "same", "redispatch")
 ANY_SERVER, UNTRIED, SAME_SERVER, REDISPATCH = range(4)
 
-PASSIVE_FAILURES = 1 << CRASHED | 1 << REFUSED | 1 << RESET | 1 << ERROR | 1 << CONNECT_TIMEOUT
 NO_SOURCES = np.zeros((2, 0), np.int64)
 
 
 def selects_per_request(config: Config) -> bool:
     """Whether the servers that may be chosen can differ between requests, or anything else of this package's policy applies."""
-    retries = config.retries
+    policies = [route.retries for route in config.list_taken_routes()]
     servers = any(group.backup or group.disabled or group.max_connections is not None for group in config.servers)
-    retried = retries.target != "any" or retries.wait_ms is not None or retries.within_ms is not None
+    retried = any(retries.target != "any" or retries.wait_ms is not None or retries.within_ms is not None for retries in policies)
     return servers or retried or config.passive.on or config.queue.max_in_flight is not None or config.recorded_sources
 
 
 def new_policy(config: Config) -> NDArray[np.void]:
     """POLICY[1] of a Config."""
-    policy, queue, retries = np.zeros(1, POLICY), config.queue, config.retries
-    policy["queues"], policy["queue_timeout"] = queue.on, _ns(queue.timeout_ms)
+    policy, queue = np.zeros(1, POLICY), config.queue
+    policy["queues"], policy["queue_timeout"] = queue.on, to_ns(queue.timeout_ms)
     policy["queue_limit"] = -1 if queue.limit is None else queue.limit
     policy["max_in_flight"] = -1 if queue.max_in_flight is None else queue.max_in_flight
     policy["when_full"] = WHEN_FULL.index(named(config.strategy.name).when_full)
     policy["first_backup"], policy["passive"] = config.first_backup_only, config.passive.on
-    policy["failures"] = PASSIVE_FAILURES | ("rejected" in retries.retry_on) << REJECTED
-    policy["target"] = TARGETS.index(retries.target) if retries.retrier == "balancer" else ANY_SERVER
-    policy["redispatch_every"] = retries.redispatch_every
-    policy["wait"], policy["within"] = _ns(retries.wait_ms or 0.0), _ns(retries.within_ms)
-    policy["wait_always"] = retries.wait_always
     policy["limits_connections"] = any(group.max_connections for group in config.servers)
     return policy
 
@@ -82,5 +72,6 @@ def recorded_sources(config: Config, inputs: Mapping[str, object]) -> NDArray[np
     return np.stack([numbers, numbers if hashes is None else RECORDED + keys])
 
 
-def _ns(ms: float | None) -> int:
+def to_ns(ms: float | None) -> int:
+    """A time limit as the kernel stores it: -1 if there is none."""
     return -1 if ms is None else int(laws.whole(ms * MS))

@@ -14,12 +14,13 @@ from simulator.systems.load_balancer.layout import ERROR, FIRST_ATTACK, FIRST_ST
 def is_retried(s: Kernel, request: Attempt, answer: int) -> bool:
     """Whether the retry policy wants another attempt after this one has failed with `answer`. A budget may still forbid it."""
     rules, whole = s.rules[0], s.pool[np.uint64(request.of)]
-    is_listed = has_status(rules.retry_statuses, request) if answer == ERROR else (rules.retry_on >> answer) & 1 != 0
-    if not is_listed or whole.made >= rules.tries or (rules.selects and not may_retry(s, whole, answer)):
+    route = s.routes[np.uint64(whole.via)]
+    is_listed = has_status(route.retry_statuses, request) if answer == ERROR else (route.retry_on >> answer) & 1 != 0
+    if not is_listed or whole.made >= route.tries or (rules.selects and not may_retry(s, whole, answer)):
         return False
     if (UNSENT >> answer) & 1 or is_idempotent(s, whole):
         return True
-    return rules.idempotent_only == 0 and answer != RESET
+    return route.idempotent_only == 0 and answer != RESET
 
 
 @plain
@@ -32,6 +33,8 @@ def has_status(statuses: int, request: Attempt) -> bool:
 def is_idempotent(s: Kernel, request: Attempt) -> bool:
     """Whether a request may be processed twice."""
     drawn: float = uniform(s.rules[0].method_key, request.k)
+    if s.rules[0].kinds > 0:
+        return drawn >= s.kinds[np.uint64(request.kind)].non_idempotent
     return drawn >= s.rules[0].non_idempotent
 
 

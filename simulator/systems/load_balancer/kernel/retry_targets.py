@@ -13,7 +13,7 @@ from simulator.systems.load_balancer.kernel.proxy_queue import is_eligible, sign
 from simulator.systems.load_balancer.kernel.proxy_state import REDISPATCH, SAME_SERVER, UNTRIED, WAIT_FOR_SERVER
 from simulator.systems.load_balancer.kernel.scheduling import later, plain
 from simulator.systems.load_balancer.kernel.server_health import BALANCER_BITS, SERVER_BITS
-from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel
+from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel, Route
 from simulator.systems.load_balancer.layout import REFUSED, RESET, SLOT_RELEASE
 
 SERVER_MASK, BALANCER_MASK = (1 << SERVER_BITS) - 1, (1 << BALANCER_BITS) - 1
@@ -44,10 +44,10 @@ def was_tried(whole: Attempt, server: int) -> bool:
 @plain
 def may_retry(s: Kernel, whole: Attempt, answer: int) -> bool:
     """Whether a request is within the retry deadline and, if each server is tried once, has fewer attempts than there are servers."""
-    policy = s.policy[0]
-    if 0 <= policy.within <= s.cells[0].now - whole.at_balancer:
+    route = s.routes[np.uint64(whole.via)]
+    if 0 <= route.within <= s.cells[0].now - whole.at_balancer:
         return False
-    if policy.target != UNTRIED:
+    if route.target != UNTRIED:
         return True
     enabled = 0
     for server in range(len(s.nodes)):
@@ -59,15 +59,16 @@ def may_retry(s: Kernel, whole: Attempt, answer: int) -> bool:
 def plan_retry(s: Kernel, failed: Attempt, whole: Attempt, answer: int, backoff: int) -> int:
     """Decide where the retry of a failed attempt goes. Returns the time until it starts."""
     c, policy, b, server = s.cells[0], s.policy[0], np.uint64(failed.balancer), failed.server
-    wait = backoff + (policy.wait if answer == REFUSED or policy.wait_always else 0)
+    route = s.routes[np.uint64(whole.via)]
+    wait = backoff + (route.wait if answer == REFUSED or route.wait_always else 0)
     whole.stays_at = whole.avoids = -1
     if answer == RESET and len(s.nodes) == 1:
         whole.tried_low = whole.tried_high = 0
-    if server < 0 or (policy.target != SAME_SERVER and policy.target != REDISPATCH):
+    if server < 0 or (route.target != SAME_SERVER and route.target != REDISPATCH):
         return wait
-    if policy.target == REDISPATCH:
+    if route.target == REDISPATCH:
         several = s.choice[b] > 1
-        if (several and policy.when_full != WAIT_FOR_SERVER) or is_redispatch_due(s, whole.made) or not is_eligible(s, b, server):
+        if (several and policy.when_full != WAIT_FOR_SERVER) or is_redispatch_due(route, whole.made) or not is_eligible(s, b, server):
             whole.avoids = server
             return backoff if several else wait
     whole.stays_at, whole.stays_on_route = server, failed.route
@@ -77,11 +78,11 @@ def plan_retry(s: Kernel, failed: Attempt, whole: Attempt, answer: int, backoff:
 
 
 @plain
-def is_redispatch_due(s: Kernel, retry: int) -> bool:
+def is_redispatch_due(route: Route, retry: int) -> bool:
     """Whether retry number `retry`, from 1, chooses a server again. A negative interval counts back from the last retry."""
-    every = s.policy[0].redispatch_every
+    every = route.redispatch_every
     if every < 0:
-        every = max(1, s.rules[0].tries + every)
+        every = max(1, route.tries + every)
     return every > 0 and retry % every == 0
 
 

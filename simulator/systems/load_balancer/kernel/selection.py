@@ -39,8 +39,9 @@ def leave_queue(s: Kernel, r: Row) -> int:
     elif rules.fronted and is_lost(s, r):
         stage = at_once(s, r, LOST)
     elif request.answer != OVERFLOW:
-        if rules.retrier == BALANCER and rules.try_timeout >= 0:
-            request.try_timer = later(s, c, c.now + rules.try_timeout, TRY_TIMEOUT, r)
+        try_timeout = s.routes[np.uint64(request.via)].try_timeout
+        if rules.retrier == BALANCER and try_timeout >= 0:
+            request.try_timer = later(s, c, c.now + try_timeout, TRY_TIMEOUT, r)
         b = np.uint64(request.balancer)
         stage = select(s, r, b) if request.line == ACCEPT else send(s, r, b, request.line - PER_SERVER)
     return stage
@@ -103,7 +104,7 @@ def keep_usable(s: Kernel, b: Row, whole: Attempt, count: int) -> int:
     policy, kept = s.policy[0], count
     if policy.passive:
         kept = keep_unsuspended(s, b, kept)
-    if policy.target == UNTRIED and whole.tried_low > 0:
+    if whole.tried_low > 0 and s.routes[np.uint64(whole.via)].target == UNTRIED:
         kept = keep_untried(s, whole, kept)
     if policy.queues or kept == 0:
         return kept
@@ -189,7 +190,7 @@ def send_or_wait(s: Kernel, r: Row, b: Row, server: int, line: int) -> int:
 def send(s: Kernel, r: Row, b: Row, server: int) -> int:
     """Send attempt r to a server, and note that for retries and passive checks."""
     policy = s.policy[0]
-    if policy.target == UNTRIED and s.rules[0].several and s.rules[0].fan_out == 1:
+    if s.rules[0].several and s.rules[0].fan_out == 1 and s.routes[np.uint64(s.pool[r].via)].target == UNTRIED:
         note_tried(s.pool[whole_of(s, r)], server)
     if policy.passive:
         note_choice(s, b, server)

@@ -56,9 +56,7 @@ class Rules(Protocol):
 
     several: int
     retrier: int
-    tries: int
     fan_out: int
-    try_timeout: int
     fronted: int
     pooled: int
     routed: int
@@ -70,10 +68,6 @@ class Rules(Protocol):
     reuses_oldest: int
     selects: int
     tables: int
-    retry_on: int
-    retry_statuses: int
-    idempotent_only: int
-    connect_timeout: int
     max_age: int
     session_mean: float
     kinds: int
@@ -96,13 +90,24 @@ class Policy(Protocol):
     when_full: int
     first_backup: int
     passive: int
+    limits_connections: int
+
+
+class Route(Protocol):
+    """route_state.ROUTE."""
+
+    try_timeout: int
+    connect_timeout: int
+    tries: int
+    retry_on: int
+    retry_statuses: int
+    idempotent_only: int
     failures: int
+    wait: int
+    wait_always: int
+    within: int
     target: int
     redispatch_every: int
-    wait: int
-    within: int
-    wait_always: int
-    limits_connections: int
 
 
 class Attempt(Protocol):
@@ -145,6 +150,7 @@ class Attempt(Protocol):
     status: int
     silent_since: int
     delivered: int
+    via: int
     demand: float
 
 
@@ -224,6 +230,8 @@ class Kind(Protocol):
     route: int
     stream: int
     fails: int
+    non_idempotent: float
+    streamed_above: float
 
 
 class Front(Protocol):
@@ -288,6 +296,7 @@ class Kernel(Protocol):
     nodes: Array[Node]
     groups: Array[Group]
     kinds: Array[Kind]
+    routes: Array[Route]
     fronts: Array[Front]
     choice: Array[int]
     pooled: MutableSequence[int]

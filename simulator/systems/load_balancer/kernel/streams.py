@@ -38,7 +38,8 @@ def open_stream(s: Kernel, r: Row) -> int:
 @plain
 def is_downloading(s: Kernel, request: Attempt) -> bool:
     """Whether parts of a long response are reaching the balancer."""
-    if s.rules[0].streamed_above < 0.0 or request.start < 0:
+    streamed_above = s.kinds[np.uint64(request.kind)].streamed_above if s.rules[0].kinds > 0 else s.rules[0].streamed_above
+    if streamed_above < 0.0 or request.start < 0:
         return False
     node = s.nodes[np.uint64(request.server)]
-    return request.demand > s.rules[0].streamed_above * node.speed and node.state != PAUSED and node.unreachable == 0
+    return request.demand > streamed_above * node.speed and node.state != PAUSED and node.unreachable == 0

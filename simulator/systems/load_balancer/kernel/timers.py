@@ -5,7 +5,7 @@ import numpy as np
 from simulator.systems.load_balancer.kernel.arrivals import send_after_thought, strike
 from simulator.systems.load_balancer.kernel.attempts import another_attempt, goes_on, hedge, send_error, settle
 from simulator.systems.load_balancer.kernel.balancers import fail_over, idle, is_lost
-from simulator.systems.load_balancer.kernel.completion import end_request, forget
+from simulator.systems.load_balancer.kernel.completion import end_request, forget, give_up
 from simulator.systems.load_balancer.kernel.health_checks import watch_servers
 from simulator.systems.load_balancer.kernel.proxy_queue import dispatch, expire
 from simulator.systems.load_balancer.kernel.retry_targets import release_slot
@@ -16,7 +16,7 @@ from simulator.systems.load_balancer.kernel.servers import server_event
 from simulator.systems.load_balancer.kernel.streams import is_downloading
 from simulator.systems.load_balancer.layout import (
     BALANCER, CANCEL, DISPATCH, FAILOVER, HEDGE, IDLE, IN_SYSTEM, LOST, QUEUE_TIMEOUT, RETRY, SHEDDING, SLOT_RELEASE, STOP, STRIKE, THOUGHT,
-    TIMED_OUT, TRY_TIMEOUT, WAITING,
+    ROUTE_TIMEOUT, TIMED_OUT, TRY_TIMEOUT, WAITING,
 )
 
 
@@ -57,6 +57,8 @@ def fire(s, kind, what, sequence):
         return another_attempt(s, np.uint64(what), 1)
     if kind == HEDGE and request.hedge_timer == sequence:
         return hedge(s, np.uint64(what))
+    if s.rules[0].has_routes and kind == ROUTE_TIMEOUT and request.deadline_sequence == sequence:
+        give_up(s, s.cells[0], np.uint64(what))
     return np.uint64(what), WAITING
 
 
@@ -67,7 +69,7 @@ def run_out(s, r, sequence):
     if request.try_timer != sequence:
         return r, WAITING
     if is_downloading(s, request):
-        request.try_timer = later(s, s.cells[0], s.cells[0].now + rules.try_timeout, TRY_TIMEOUT, r)
+        request.try_timer = later(s, s.cells[0], s.cells[0].now + s.routes[np.uint64(request.via)].try_timeout, TRY_TIMEOUT, r)
         return r, WAITING
     p = np.uint64(request.of)
     request.given_up = 1

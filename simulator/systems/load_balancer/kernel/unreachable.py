@@ -51,7 +51,7 @@ def keep_connecting(s: Kernel, r: Row) -> int:
         return wait_to_connect(s, r)
     request.at_server = now
     if has_connect_phase(s, request):
-        request.try_timer = later(s, s.cells[0], now + s.rules[0].try_timeout, TRY_TIMEOUT, r)
+        request.try_timer = later(s, s.cells[0], now + s.routes[np.uint64(request.via)].try_timeout, TRY_TIMEOUT, r)
     return TO_SERVER
 
 
@@ -98,15 +98,15 @@ def connect_deadline(s: Kernel, request: Attempt) -> int:
     """A request on a reused connection has been sent, so no connect timeout helps it."""
     if is_reused(s, request):
         return NEVER
-    timeout = s.rules[0].connect_timeout
+    timeout = s.routes[np.uint64(request.via)].connect_timeout
     return request.silent_since + (MAX_CONNECT_TIME if timeout < 0 else min(timeout, MAX_CONNECT_TIME))
 
 
 @plain
 def has_connect_phase(s: Kernel, request: Attempt) -> bool:
     """Whether the balancer's per-attempt timeout waits for the connection, as it does in proxies that have a connect timeout."""
-    rules = s.rules[0]
-    return rules.connect_timeout >= 0 and rules.try_timeout >= 0 and rules.retrier == BALANCER and not is_reused(s, request)
+    route = s.routes[np.uint64(request.via)]
+    return route.connect_timeout >= 0 and route.try_timeout >= 0 and s.rules[0].retrier == BALANCER and not is_reused(s, request)
 
 
 @plain

@@ -69,7 +69,6 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
         self._recorded = laws.recorded_requests(config, inputs)
         self._make_fronts(config, seed, inputs)
         self._read_upstream(config.balancers)
-        self._timeout = None if config.timeout_ms is None else laws.whole(config.timeout_ms * MS)
         self._drain_limit = None if config.drain_limit_ms is None else laws.whole(config.drain_limit_ms * MS)
         detection_ms = config.fixed_detection_ms()
         self._detection = None if detection_ms is None else laws.whole(detection_ms * MS)

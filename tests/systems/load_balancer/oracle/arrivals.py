@@ -25,10 +25,11 @@ class Sending:
             self._rules.think_law = ("exponential", "constant").index(config.arrivals.think)
         self._rules.class_key, self._rules.classes = key(seed, "class"), len(config.classes)
         self._kinds, shares = [], 0.0
-        whole = sum(one.share for one in config.classes if not one.endpoint)
+        whole = sum(one.share for one in config.classes if not one.endpoint and one.kind is None)
         for one in config.classes:
-            shares += 0.0 if one.endpoint else one.share
-            self._kinds.append(SimpleNamespace(until=shares / whole if whole else 0.0, demand=one.demand, priority=one.priority, group=one.group))
+            shares += 0.0 if one.endpoint or one.kind is not None else one.share
+            self._kinds.append(SimpleNamespace(until=shares / whole if whole else 0.0, demand=one.demand, priority=one.priority, group=one.group,
+                                               route=one.route, non_idempotent=one.non_idempotent_share))
         self._attacks = [SimpleNamespace(
             start=laws.whole(one.start_s * S), end=laws.whole((one.start_s + one.length_s) * S), gap=S / one.rate_per_s,
             key=key(seed, f"attack/{index}"), sources=one.sources, config=one) for index, one in enumerate(config.attacks)]
@@ -85,6 +86,7 @@ class Sending:
     def _made(self, k: int, source: int, demand: float) -> Attempt:
         request = Attempt(k, self.now_ns, demand, source)
         request.balancer, request.pending = self._found_balancer(request), self._fan_out
+        request.retries, request.timeout_ms = self._routes[0]
         attack = k >> FIRST_ATTACK
         if attack:
             request.kind = max(len(self._kinds), 1) + attack - 1
@@ -94,6 +96,7 @@ class Sending:
             request.kind = workload.class_of(self._rules, self._kinds, self._recorded, k)
             one = self._kinds[request.kind]
             request.priority, request.demand, request.group = one.priority, demand * one.demand, one.group
+            (request.retries, request.timeout_ms), request.non_idempotent = self._routes[one.route], one.non_idempotent
         if self._retries.bucket is not None and self._several:
             self._fill_bucket(self._retries.bucket)
         if self._at_client:
@@ -101,8 +104,8 @@ class Sending:
         return request
 
     def _set_out(self, request: Attempt) -> None:
-        if self._timeout is not None:
-            self._at(self.now_ns + self._timeout, self._next_sequence(), self._give_up, request)
+        if request.timeout_ms is not None:
+            self._at(self.now_ns + laws.whole(request.timeout_ms * MS), self._next_sequence(), self._give_up, request)
         self._travel(request, "client_out", "at_balancer", self._reach)
 
     def _do_rate(self, _index: int, factor: float) -> None:

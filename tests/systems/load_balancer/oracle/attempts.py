@@ -21,6 +21,7 @@ class Attempt:
         self.kind = 0
         self.group = None  # the only one whose servers may serve it
         self.route = 0
+        self.retries = self.timeout_ms = self.non_idempotent = None  # of a request's route and class
         self.picked, self.epoch, self.entry, self.connected = -1, 0, False, False
         self.sequence = self.push = 0  # of its departure
         self.try_timer = self.cancel = 0
@@ -49,19 +50,24 @@ class Trying:
             balancers=config.balancers.count, placement=("in_turn", "at_random", "by_source", "dns", "anycast", "in_runs").index(config.balancers.placement),
             population=config.sources.population, skew=config.sources.skew, source_key=key(seed, "source"),
             placement_key=key(seed, "placement"))
-        self._tries, self._at_client = 1 + retries.retries, retries.retrier == "client" and config.fan_out == 1
-        self._try_timeout = None if retries.try_timeout_ms is None else laws.whole(retries.try_timeout_ms * MS)
+        self._at_client = retries.retrier == "client" and config.fan_out == 1
+        self._routes = [(retries, config.timeout_ms), *((route.retries, route.timeout_ms) for route in config.routes)]
+        taken = [retries, *(self._routes[kind.route][0] for kind in config.classes)]
+        self._limits_attempts = any(policy.retries > 0 or policy.try_timeout_ms is not None for policy in taken)
         self._hedges = 0 if hedging.after_ms is None else hedging.hedges
         self._hedge_after = 0 if hedging.after_ms is None else laws.whole(hedging.after_ms * MS)
         self._retries, self._retrying, self._backoff_key = retries, 0, key(seed, "backoff")
 
     @property
     def _several(self) -> bool:
-        return self._tries > 1 or self._try_timeout is not None or self._hedges > 0 or self._fan_out > 1
+        return self._limits_attempts or self._hedges > 0 or self._fan_out > 1
+
+    def _start_timeout(self, attempt: Attempt) -> None:
+        if (timeout_ms := attempt.of.retries.try_timeout_ms) is not None:
+            attempt.try_timer = self._later(self.now_ns + laws.whole(timeout_ms * MS), self._run_out, attempt)
 
     def _watch(self, attempt: Attempt) -> None:
-        if self._try_timeout is not None:
-            attempt.try_timer = self._later(self.now_ns + self._try_timeout, self._run_out, attempt)
+        self._start_timeout(attempt)
         if attempt.attempt == 0 and self._hedges > 0:
             attempt.hedge_timer = self._later(self.now_ns + self._hedge_after, self._hedge, attempt)
 
@@ -80,10 +86,10 @@ class Trying:
         request.pending -= 1
         if answer != OK and request.pending > 0:
             return True
-        retried = OUTCOMES[answer] in self._retries.retry_on
+        retried = OUTCOMES[answer] in request.retries.retry_on
         if answer == RESET:
-            retried = "crashed" in self._retries.retry_on and self.idle.is_idempotent(request.k)
-        if retried and request.made < self._tries and self.proxy.may_retry(request, answer):
+            retried = "crashed" in request.retries.retry_on and self.idle.is_idempotent(request.k, request.non_idempotent)
+        if retried and request.made <= request.retries.retries and self.proxy.may_retry(request, answer):
             if self._within_budget():
                 self._try_later(attempt, answer)
                 return True
@@ -101,8 +107,8 @@ class Trying:
 
     def _try_later(self, failed: Attempt, answer: int) -> None:
         request = failed.of
-        longest = min((2.0**request.made - 1.0) * laws.whole(self._retries.backoff_ms * MS),
-                      laws.whole(self._retries.backoff_most_ms * MS))
+        longest = min((2.0**request.made - 1.0) * laws.whole(request.retries.backoff_ms * MS),
+                      laws.whole(request.retries.backoff_most_ms * MS))
         wait = laws.whole(longest * uniform(self._backoff_key, request.k + (request.made << ATTEMPT_DRAWS)))
         wait = self.proxy.plan_retry(failed, answer, wait)
         request.pending, request.open, request.hedge_timer = request.pending + 1, request.open + 1, 0

@@ -168,8 +168,8 @@ class Upstream:
         elif timed_out:
             self._pass_on(attempt)
         else:
-            if not self._at_client and self._try_timeout is not None:
-                attempt.try_timer = self._later(self.now_ns + self._try_timeout, self._run_out, attempt)
+            if not self._at_client:
+                self._start_timeout(attempt)
             return True
         return False
 

@@ -46,6 +46,6 @@ class IdleConnections:
             if b == balancer or index == server:
                 pool.clear()
 
-    def is_idempotent(self, k: int) -> bool:
-        """Whether request k may be sent again after a reset."""
-        return bool(uniform(self.method_key, k) >= self.non_idempotent)
+    def is_idempotent(self, k: int, share: float | None) -> bool:
+        """Whether request k may be sent again after a reset. share: that of its class, if it has its own."""
+        return bool(uniform(self.method_key, k) >= (self.non_idempotent if share is None else share))

@@ -13,7 +13,7 @@ from simulator.parts.balancing.hashing import hashed
 from simulator.parts.balancing.outcomes import NO_SERVER, OUTCOMES, OVERFLOW, REFUSED, RESET
 from simulator.parts.balancing.strategies import named
 from simulator.parts.load import laws
-from simulator.systems.load_balancer.config import Config, ServerGroup
+from simulator.systems.load_balancer.config import Config, Retries, ServerGroup
 
 
 class Call(Protocol):
@@ -26,6 +26,7 @@ class Call(Protocol):
     made: int
     at_balancer: int
     is_retry: bool
+    retries: Retries
     tried: set[int]
     stays: tuple[int, int] | None
     avoids: int | None
@@ -104,7 +105,6 @@ class Proxy:
 
     def __init__(self, host: Host, config: Config, seed: int) -> None:
         self.host, self.config, self.when_full = host, config, named(config.strategy.name).when_full
-        self.target = config.retries.target if config.retries.retrier == "balancer" else "any"
         self.queues = [Queues() for _ in range(config.balancers.count)]
         self.peers: defaultdict[tuple[int, int], Peer] = defaultdict(Peer)
         self.crashes = [0] * config.balancers.count
@@ -148,7 +148,7 @@ class Proxy:
         return self._send_or_wait(call, server, None if self.when_full == "queue" else server)
 
     def _is_usable(self, call: Call, server: int) -> bool:
-        if self.target == "untried" and server in call.of.tried:
+        if self._get_target(call.of) == "untried" and server in call.of.tried:
             return False
         if not self.config.passive.on:
             return True
@@ -270,7 +270,7 @@ class Proxy:
         if not self.config.passive.on or len(self.host.in_flight[0]) == 1:
             return
         peer, name = self.peers[call.balancer, call.server], OUTCOMES[outcome]
-        if own_timeout or name in ("crashed", "refused", "reset") or (name == "rejected" and name in self.config.retries.retry_on):
+        if own_timeout or name in ("crashed", "refused", "reset") or (name == "rejected" and name in call.of.retries.retry_on):
             peer.fails += 1
             peer.accessed = peer.checked = self._second
         elif peer.accessed < peer.checked:
@@ -278,26 +278,29 @@ class Proxy:
 
     # Retries
 
+    def _get_target(self, request: Call) -> str:
+        return request.retries.target if self.config.retries.retrier == "balancer" else "any"
+
     def may_retry(self, request: Call, outcome: int) -> bool:
         """Whether the retry deadline and the number of servers allow another attempt."""
-        within_ms = self.config.retries.within_ms
+        within_ms = request.retries.within_ms
         if within_ms is not None and self.host.now_ns - request.at_balancer >= laws.whole(within_ms * MS):
             return False
         servers = range(len(self.host.in_flight[0]))
         if outcome == RESET and len(servers) == 1:
             return True
-        return self.target != "untried" or request.made < sum(not self.host.options_of(server).disabled for server in servers)
+        return self._get_target(request) != "untried" or request.made < sum(not self.host.options_of(server).disabled for server in servers)
 
     def plan_retry(self, failed: Call, outcome: int, backoff: int) -> int:
         """Decide where the retry goes, and return the time until it starts."""
-        retries, request, b, server = self.config.retries, failed.of, failed.balancer, failed.server
+        retries, request, b, server = failed.of.retries, failed.of, failed.balancer, failed.server
         wait: int = backoff + (laws.whole((retries.wait_ms or 0.0) * MS) if outcome == REFUSED or retries.wait_always else 0)
         request.stays = request.avoids = None
         if outcome == RESET and len(self.host.in_flight[b]) == 1:
             request.tried.clear()
-        if server < 0 or self.target in ("any", "untried"):
+        if server < 0 or self._get_target(request) in ("any", "untried"):
             return wait
-        if self.target == "redispatch":
+        if self._get_target(request) == "redispatch":
             rotation, every = self.host.rotation(b), retries.redispatch_every
             if self.when_full != "wait" and len(rotation) > 1:
                 request.avoids = server
