@@ -30,7 +30,7 @@ IDLE = {
 
 
 def measure_failures(options, *actions, duration_s=4):
-    classes = finish(IDLE | options, *actions, duration_ns=duration_s * S).summary["classes"]
+    classes = finish(IDLE | options, actions, duration_ns=duration_s * S).summary["classes"]
     return [kind["failed"] / (kind["ok"] + kind["failed"]) for kind in classes]
 
 
@@ -82,7 +82,7 @@ def test_a_connect_timeout_is_that_of_the_route():
     retries = {"retries": 1, "target": "untried", "backoff_ms": 0}
     routes = [{"retries": retries | {"connect_timeout_ms": timeout_ms}} for timeout_ms in (300, 700)]
     options = {"retries": retries | {"connect_timeout_ms": 100}, "routes": routes, "service": {"law": "deterministic", "mean_ms": 1}}
-    run = finish(IDLE | options, Action(0, "unreachable", "server-0", {}), duration_ns=2 * S)
+    run = finish(IDLE | options, [Action(0, "unreachable", "server-0", {})], duration_ns=2 * S)
     assert [kind["latency_ms"]["max"] for kind in run.summary["classes"]] == pytest.approx([101, 301, 701], rel=0.01)
 
 
