@@ -47,7 +47,7 @@ class Imports:
                     filled = self._filled(imported, node, node.is_imported or name in self._snippets)
                     result += self.expanded(filled, (*chain, name), depth + 1)
             else:
-                result.append(replace(node, block=self.expanded(node.block, chain, depth + 1)) if node.block else node)
+                result.append(replace(node, block=node.block and self.expanded(node.block, chain, depth + 1)))
         return result
 
     def _sources(self, node: Node) -> dict[str, list[Node]]:

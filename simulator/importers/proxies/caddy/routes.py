@@ -10,6 +10,7 @@ from simulator.importers.proxies.caddy.syntax import Node
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import OMITTED
 from simulator.importers.proxies.route_signs import are_side_paths, find_host, is_credential, mentions_upgrade
+from simulator.importers.proxies.routing import Kind
 from simulator.scenarios.proxy_origin import Finding
 
 _FALLBACKS = ("handle_errors", "handle_response")
@@ -17,18 +18,20 @@ _REWRITES = ("handle_path", "uri", "rewrite", "try_files", "forward_auth", "php_
 _STREAMS = ("flush_interval", "stream_timeout", "stream_close_delay", "stream_buffer_size")
 _MATCHER_READ, _ADDRESSES_READ = 2000, 20
 """Characters of a matcher and addresses of a site. They are limited, because each handler reads them again."""
+_PATHS_NAMED = 3
 _CLIENTS_HOST = ("{host}", "{hostport}", "{http.request.host}", "{http.request.hostport}")
 
 
 class Route(NamedTuple):
     """A reverse_proxy or php_fastcgi, and the blocks around it from the site inwards.
 
-    tests: the words of each matcher that its requests must pass, such as `path /api/*`.
+    tests: the words of each matcher that its requests must pass, such as `path /api/*`. labels: those matchers in the user's words.
     """
 
     node: Node
     blocks: tuple[Node, ...]
     tests: tuple[Sequence[str], ...] = ()
+    labels: tuple[str, ...] = ()
 
     @property
     def is_fallback(self) -> bool:
@@ -36,9 +39,22 @@ class Route(NamedTuple):
         return any(block.name in _FALLBACKS for block in self.blocks)
 
     @property
-    def is_conditional(self) -> bool:
-        """Whether it gets only some of its site's requests."""
-        return self.is_fallback or any(find_matcher(node) not in ("", "*", "/*") for node in (*self.blocks[1:], self.node))
+    def kind(self) -> Kind:
+        """How much traffic it usually carries. A matcher for a host is like a site of its own."""
+        tests = [test for test in self.tests if test[0] not in ("host", "not") and list(test) not in (["path"], ["path", "/*"])]
+        if self.is_side:
+            return Kind.SIDE
+        if not tests:
+            return Kind.CATCH_ALL
+        return Kind.PREFIX if all(test[0] == "path" and any(path.endswith("*") for path in test) for test in tests) else Kind.SPECIFIC
+
+    def name(self, has_sites: bool) -> str:
+        """Its matchers from the outside in, such as `/api/*`."""
+        labels = [*(block.name for block in self.blocks if block.name in _FALLBACKS), *self.labels]
+        is_named = has_sites or self.blocks[0].name.startswith("&(")
+        site = self.blocks[0].name.rstrip(",").removeprefix("https://") if is_named else ""
+        own = " ".join(labels) or "/*"
+        return site + own if own.startswith("/") else f"{site} {own}".strip()
 
     @property
     def is_side(self) -> bool:
@@ -53,25 +69,29 @@ class Route(NamedTuple):
 
 def list_routes(site: Node) -> Iterator[Route]:
     """The handlers in a block, at any depth."""
-    return _walk(site.block or [], (site,), ChainMap(), ())
+    return _walk(Route(site, ()), ChainMap())
 
 
-def _walk(nodes: list[Node], blocks: tuple[Node, ...], named: ChainMap[str, Node], tests: tuple[Sequence[str], ...]) -> Iterator[Route]:
+def _walk(outer: Route, named: ChainMap[str, Node]) -> Iterator[Route]:
+    nodes, blocks = outer.node.block or [], (*outer.blocks, outer.node)
     named = named.new_child({node.name: node for node in nodes if node.name.startswith("@")})
     for node in (node for node in nodes if node.block or node.name in vocabulary.HANDLERS):
-        own = (*tests, *_list_tests(find_matcher(node), named))
+        tests = _list_tests(find_matcher(node), named)
+        is_paths = len(tests) == 1 and len(tests[0]) <= 1 + _PATHS_NAMED
+        label = " ".join(tests[0][1:]) if is_paths else find_matcher(node).strip("*")
+        route = Route(node, blocks, (*outer.tests, *tests), (*outer.labels, label) if label else outer.labels)
         if node.name in vocabulary.HANDLERS:
-            yield Route(node, blocks, own)
-        yield from _walk(node.block or [], (*blocks, node), named, own)
+            yield route
+        yield from _walk(route, named)
 
 
 def _list_tests(matcher: str, named: Mapping[str, Node]) -> list[Sequence[str]]:
     """Several `path` lines of a matcher are alternatives, so they become one test."""
     if matcher not in named:
-        return [["path", matcher]] if matcher.startswith("/") else []
+        return [["path", matcher]] if matcher.startswith("/") else [["path"], [matcher]] if matcher.startswith("@") else []
     definition = named[matcher]
     if len(definition.whole_text or definition.text) > _MATCHER_READ:
-        return []
+        return [["path"], [matcher]]
     lines = [definition.arguments] if definition.arguments else [[inner.name, *inner.arguments] for inner in definition.block or ()]
     paths = [path for words in lines if words[0] == "path" for path in words[1:]]
     return [["path", *paths], *(words for words in lines if words[0] != "path")]
@@ -99,16 +119,28 @@ def serves_https(route: Route) -> bool:
     return any(not re.match(r"http://|:(?!443$)|.*:80$|&\(", address) for address in _list_site_addresses(route))
 
 
-def describe_requests(routes: Sequence[Route]) -> Iterator[Finding]:
-    """Whether any of the handlers for a pool rewrites requests, or keeps them open. One line is reported for each."""
-    blocks = {id(block): block for route in routes if not route.is_fallback for block in (*route.blocks, route.node)}
-    lines = [line for block in blocks.values() for line in block.block or () if line.name not in ("handle_path", "php_fastcgi")]
-    signs = {
-        "rewrites_path": [node for node in (*blocks.values(), *lines) if _changes_request(node)],
-        "upgrades": [*(route.node for route in routes if route.selects_upgrades), *filter(_shows_streams, lines)],
-    }
-    for reason, nodes in signs.items():
-        yield from (finding(f"{vocabulary.name_of(node.name)} {OMITTED}", reason, *node.place) for node in nodes[:1])
+class Signs:
+    """Finds whether the handlers for a pool rewrite requests, or keep them open. A block that many pools share is read once."""
+
+    def __init__(self) -> None:
+        self._by_block: dict[int, tuple[list[Node], list[Node]]] = {}
+
+    def describe_requests(self, routes: Sequence[Route]) -> Iterator[Finding]:
+        """One line is reported for each."""
+        blocks = {id(block): block for route in routes if not route.is_fallback for block in (*route.blocks, route.node)}
+        inner = [self._read(block) for block in blocks.values()]
+        signs = {
+            "rewrites_path": [*filter(_changes_request, blocks.values()), *(node for changes, _ in inner for node in changes)],
+            "upgrades": [*(route.node for route in routes if route.selects_upgrades), *(node for _, streams in inner for node in streams)],
+        }
+        for reason, nodes in signs.items():
+            yield from (finding(f"{vocabulary.name_of(node.name)} {OMITTED}", reason, *node.place) for node in nodes[:1])
+
+    def _read(self, block: Node) -> tuple[list[Node], list[Node]]:
+        if id(block) not in self._by_block:
+            lines = [line for line in block.block or () if line.name not in ("handle_path", "php_fastcgi")]
+            self._by_block[id(block)] = list(filter(_changes_request, lines))[:1], list(filter(_shows_streams, lines))[:1]
+        return self._by_block[id(block)]
 
 
 def _list_site_addresses(route: Route) -> list[str]:

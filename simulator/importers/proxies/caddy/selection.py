@@ -1,13 +1,18 @@
 """Finds a Caddyfile's reverse proxies, and selects what applies to one list of upstreams."""
 
 import re
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from functools import cached_property
+from itertools import islice
 from pathlib import Path
 
 from simulator.engine.words import N_
+from simulator.importers.proxies import routing
 from simulator.importers.proxies.caddy import retry_match, vocabulary
 from simulator.importers.proxies.caddy.imports import Imports
-from simulator.importers.proxies.caddy.routes import Route, describe_requests, find_check_host, find_matcher, list_routes, serves_https
+from simulator.importers.proxies.caddy.routes import Route, Signs, find_check_host, find_matcher, list_routes, serves_https
+from simulator.importers.proxies.caddy.routing import Router
 from simulator.importers.proxies.caddy.syntax import Node, Token, parse
 from simulator.importers.proxies.caddy.vocabulary import CONTAINERS, HANDLERS, OPEN
 from simulator.importers.proxies.go_proxies import add_address
@@ -17,7 +22,9 @@ from simulator.importers.proxies.selection import Original, Selection, Words, ch
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding
 
-MAX_HANDLERS, MAX_ADDRESSES = 5000, 50_000
+MAX_HANDLERS, MAX_ADDRESSES = 10_000, 100_000
+_LINES_LISTED = 100
+"""For one row of the report. Every pool has a report, so listing all lines would take quadratic time."""
 _PORT_RANGE = re.compile(r"(.*:)([0-9]{1,5})-([0-9]{1,5})")
 
 
@@ -32,15 +39,21 @@ class Configuration:
         self._sites = _sites([node for node in top if node.text != OPEN])
         by_addresses: dict[tuple[str, ...], list[Route]] = {}
         total = 0
-        for count, route in enumerate(route for site in self._sites for route in list_routes(site)):
+        self._handlers = [route for site in self._sites for route in list_routes(site)]
+        for count, route in enumerate(self._handlers):
             addresses = _identity(route.node)
             total += len(addresses)
             if count == MAX_HANDLERS or total > MAX_ADDRESSES:
                 raise Mistake("file", N_("The configuration is too large."), status=413)
             by_addresses.setdefault(addresses, []).append(route)
         self._routes: dict[str, list[Route]] = {}
+        self._by_servers: dict[frozenset[str], list[str]] = {}
         for addresses in sorted(by_addresses, key=lambda addresses: len(addresses) > 1):  # a single address has no other name
-            self._routes["+".join(addresses) if addresses[0] in self._routes else addresses[0]] = by_addresses[addresses]
+            name = "+".join(addresses) if addresses[0] in self._routes else addresses[0]
+            self._routes[name] = sorted(by_addresses[addresses], key=lambda route: not self._is_reached(route))
+            self._by_servers.setdefault(frozenset(addresses), []).append(name)
+        self._signs = Signs()
+        self._rows: dict[int, list[Finding]] = {}
 
     def names(self) -> list[str]:
         """The upstreams. Raises Mistake if there is none."""
@@ -50,35 +63,100 @@ class Configuration:
             raise Mistake("file", N_("No site in this Caddyfile has a reverse_proxy or php_fastcgi, so there is nothing to simulate."))
         return list(self._routes)
 
-    def select(self, wanted: str | None) -> Selection:
-        """What applies to one upstream. The only one with several servers need not be named."""
-        busy = [name for name, routes in self._routes.items() if not all(route.is_side for route in routes)] or list(self._routes)
-        balanced = [name for name in busy if len(_identity(self._routes[name][0].node)) > 1]
-        name = choose(self.names(), wanted, balanced or [name for name in busy if not self._routes[name][0].is_fallback])
-        route = min(self._routes[name], key=lambda route: (route.is_fallback, route.is_side, route.is_conditional))
+    def list_routes(self) -> list[routing.Route]:
+        """In the order of the files. A named route that nothing invokes is none."""
+        return [self._listed[id(route.node)] for route in self._handlers if self._is_reached(route)]
+
+    def choose_route(self, request: routing.Request) -> routing.Choice:
+        """As Caddy would."""
+        return self._router.choose_route(request)
+
+    def list_unevaluated(self) -> list[routing.Unevaluated]:
+        """The directives and matchers that can leave a choice open."""
+        imports = [routing.Unevaluated("import", *node.place) for node in self._unresolved]
+        return list(dict.fromkeys([*imports, *self._router.list_unevaluated()]))
+
+    def select(self, wanted: str | None, position: int | None = None) -> Selection:
+        """What applies to one upstream, with the handler at `position`, or else the first that is likely to carry most traffic."""
+        name = wanted if wanted in self._routes else choose(self.names(), wanted, self._list_likely())
+        routes = self._routes[name]
+        busiest = min(routes, key=lambda route: (not self._is_reached(route), route.is_fallback, route.kind))
+        route = routes[position] if position is not None and position < len(routes) else busiest
         selection = _select_handler(name, route)
-        selection.findings += self._imports.findings.values()
-        selection.findings += [_row(node, "not_imported") for node in self._unresolved]
-        selection.findings += [found for block in self._global for found in _global_rows(block)]
-        selection.findings += self._site_rows(route)
-        selection.findings += describe_requests(self._routes[name])
-        _add_other_routes(selection, route, self._routes[name])
-        servers = set(_identity(route.node))
-        for other in (other for other_name, routes in self._routes.items() if other_name != name for other in routes):
-            is_reordered = set(_identity(other.node)) == servers and not other.is_side
-            reason = "other_route" if is_reordered else "other_upstream"
+        selection.findings += [*self._file_rows, *self._site_rows(route), *self._signs.describe_requests(routes)]
+        _add_other_routes(selection, route, routes)
+        for other, reason in self._list_others(name):
             selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, *other.node.place, line=route.node.line))
         return selection
 
+    def _list_likely(self) -> list[str]:
+        """The only upstream with several servers need not be named."""
+        busy = [name for name, routes in self._routes.items() if not all(route.is_side for route in routes)] or list(self._routes)
+        balanced = [name for name in busy if len(_identity(self._routes[name][0].node)) > 1]
+        return balanced or [name for name in busy if not self._routes[name][0].is_fallback]
+
+    def _list_others(self, name: str) -> Iterator[tuple[Route, str]]:
+        """The handlers of other upstreams, first those that have the same servers in another order."""
+        reordered = self._by_servers[frozenset(_identity(self._routes[name][0].node))]
+        for route in islice((route for other in reordered if other != name for route in self._routes[other]), _LINES_LISTED):
+            yield route, "other_upstream" if route.is_side else "other_route"
+        others = (route for other, routes in self._routes.items() if other not in reordered for route in routes)
+        yield from ((route, "other_upstream") for route in islice(others, _LINES_LISTED))
+
+    @cached_property
+    def _listed(self) -> dict[int, routing.Route]:
+        """By the identity of their handler's line."""
+        has_sites = sum(not site.name.startswith("&(") for site in self._sites) > 1
+        return {
+            id(route.node): routing.Route(pool, position, route.name(has_sites), route.kind, *route.node.place)
+            for pool, routes in self._routes.items()
+            for position, route in enumerate(routes)
+        }
+
+    @cached_property
+    def _router(self) -> Router:
+        return Router(self._sites, [option for node in self._global for option in node.block or ()], self._listed)
+
+    @cached_property
+    def _invoking(self) -> dict[str, dict[int, Node]]:
+        """For each named route, the blocks around an `invoke` of it."""
+        found: dict[str, dict[int, Node]] = {}
+        for site in self._sites:
+            for name, blocks in _list_invocations((site,)):
+                found.setdefault(f"&({name})", {}).update({id(block): block for block in blocks})
+        return found
+
+    def _is_reached(self, route: Route) -> bool:
+        """An import that was not read may invoke any named route."""
+        return not route.blocks[0].name.startswith("&(") or route.blocks[0].name in self._invoking or bool(self._unresolved)
+
+    @cached_property
+    def _file_rows(self) -> list[Finding]:
+        unresolved = (_row(node, "not_imported") for node in self._unresolved)
+        return _abridge([*self._imports.findings.values(), *unresolved, *(row for block in self._global for row in _global_rows(block))])
+
     def _site_rows(self, route: Route) -> Iterator[Finding]:
         """The directives that a request passes on its way to the handler. A named route is reached from the sites that invoke it."""
-        blocks = list(route.blocks)
-        if named := re.fullmatch(r"&\((.+)\)", blocks[0].name):
-            blocks += [block for site in self._sites for block in _invoking(site, named[1])]
-        for node in (node for block in blocks for node in block.block or () if node.name not in HANDLERS):
-            name = vocabulary.name_of(node.name)
-            is_failover = name == "handle_errors" and any(list_routes(node))
-            yield _row(node, "not_modelled" if is_failover else vocabulary.IN_SITE.get(name, "unknown"))
+        for block in (*route.blocks, *self._invoking.get(route.blocks[0].name, {}).values()):
+            if id(block) not in self._rows:
+                self._rows[id(block)] = _abridge(_site_row(node) for node in block.block or () if node.name not in HANDLERS)
+            yield from self._rows[id(block)]
+
+
+def _site_row(node: Node) -> Finding:
+    name = vocabulary.name_of(node.name)
+    is_failover = name == "handle_errors" and any(list_routes(node))
+    return _row(node, "not_modelled" if is_failover else vocabulary.IN_SITE.get(name, "unknown"))
+
+
+def _abridge(rows: Iterable[Finding]) -> list[Finding]:
+    counts = Counter[tuple[str, str]]()
+    kept = []
+    for row in rows:
+        counts[row.directive, row.reason] += 1
+        if counts[row.directive, row.reason] <= _LINES_LISTED:
+            kept.append(row)
+    return kept
 
 
 def _select_handler(name: str, route: Route) -> Selection:
@@ -129,11 +207,12 @@ def _has_directive_name(node: Node) -> bool:
     return vocabulary.name_of(node.name) in (*HANDLERS, *vocabulary.IN_SITE)
 
 
-def _invoking(node: Node, name: str) -> list[Node]:
-    """`node` and the blocks in it that contain an `invoke` of the named route."""
-    inner = [block for child in node.block or () if child.block for block in _invoking(child, name)]
-    invokes = any(child.name == "invoke" and child.arguments[-1:] == [name] for child in node.block or ())
-    return [node, *inner] if inner or invokes else []
+def _list_invocations(blocks: tuple[Node, ...]) -> Iterator[tuple[str, tuple[Node, ...]]]:
+    """The name after each `invoke` within the last of the blocks, and the blocks around it."""
+    for node in blocks[-1].block or ():
+        if node.name == "invoke" and node.arguments:
+            yield node.arguments[-1], blocks
+        yield from _list_invocations((*blocks, node)) if node.block else ()
 
 
 def _addresses(node: Node) -> list[Token]:

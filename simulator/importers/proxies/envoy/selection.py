@@ -1,14 +1,17 @@
 """Finds the clusters of a bootstrap file, an xDS file or a config dump, and collects the fields that apply to one of them."""
 
-import re
 from collections.abc import Iterator
+from functools import cached_property
+from itertools import islice
 from pathlib import Path
 
 from simulator.engine.words import N_
-from simulator.importers.proxies import redaction
+from simulator.importers.proxies import redaction, routing
 from simulator.importers.proxies.envoy import vocabulary
 from simulator.importers.proxies.envoy.document import load
+from simulator.importers.proxies.envoy.resources import CLUSTER_FIELDS, Resources
 from simulator.importers.proxies.envoy.routes import Route, describe_requests, find_check_host
+from simulator.importers.proxies.envoy.routing import Router
 from simulator.importers.proxies.envoy.unread import filter_name, unread, unread_filters
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
@@ -18,7 +21,6 @@ from simulator.importers.proxies.tree import Value, is_json
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding, Scope
 
-_CLUSTER_FIELDS = {"load_assignment", "lb_policy", "eds_cluster_config", "cluster_type", "hosts", "load_balancing_policy"}
 _STATUSES = ("UNKNOWN", "HEALTHY", "UNHEALTHY", "DRAINING", "TIMEOUT", "DEGRADED")
 _FILTERS = {
     "ratelimit": "rules",
@@ -31,7 +33,7 @@ _FILTERS = {
     "stateful_session": "not_modelled",
     "bandwidth_limit": "minor",
 }
-_ROUTES_COMPARED = 50
+_ROUTES_COMPARED, _OTHERS_LISTED = 50, 100
 _RESOURCES = {"static_resources", "dynamic_resources"}
 _INHERITED = ("retry_policy", "hedge_policy", "rate_limits")
 _PROTOCOL_GROUPS = {
@@ -44,31 +46,18 @@ _PROTOCOL_GROUPS = {
 
 
 class Configuration:
-    """The clusters and routes of a file, wherever they are in it."""
+    """The clusters and routes of a file."""
 
     def __init__(self, text: str, include_root: Path | None = None, files: dict[str, bytes] | None = None) -> None:
         self._is_json = is_json(text)
-        self._clusters: dict[str, Value] = {}
-        self._assignments: dict[str, Value] = {}
-        self._routes: dict[str, list[Route]] = {}
         self._mappings = list(load(text).walk())
-        managers: dict[int, Value] = {}
-        by_name = {value.at("rds", "route_config_name").text: value for value in self._mappings if "rds" in value.fields}
-        for value in self._mappings:
-            fields, name = value.fields, value.at("name").text
-            if name and fields.keys() & _CLUSTER_FIELDS and "filter_chains" not in fields:
-                self._clusters.setdefault(name, value)
-            elif "cluster_name" in fields and "endpoints" in fields:
-                self._assignments.setdefault(value.at("cluster_name").text, value)
-            elif "route_config" in fields:
-                managers[id(fields["route_config"])] = value
-            elif "virtual_hosts" in fields:
-                self._add_routes(value, managers.get(id(value)) or by_name.get(name, Value()))
-            elif re.search("tcp_?proxy", name + value.at("typed_config", "@type").text, re.I):
-                self._register(Route(value.at("typed_config" if "typed_config" in fields else "config"), value, Value(), Value(), True))
+        self._resources = Resources(self._mappings)
+        self._bootstraps = [value for value in self._mappings if value.fields.keys() & _RESOURCES]
+        unrouted = set() if self._resources.routes.keys() & self._resources.clusters.keys() else self._resources.services
+        self._clusters = {name: cluster for name, cluster in self._resources.clusters.items() if name not in unrouted}
 
     def names(self) -> list[str]:
-        """The clusters."""
+        """The clusters. If no route shows which ones get traffic, those that Envoy itself calls are left out."""
         if not self._clusters and any(value.at("kind").text in ("ConfigMap", "Secret") for value in self._mappings):
             raise Mistake("file", N_("This is a Kubernetes ConfigMap. Save the Envoy configuration in it as a file of its own."))
         if not self._clusters:
@@ -77,11 +66,23 @@ class Configuration:
             )
         return list(self._clusters)
 
-    def select(self, wanted: str | None) -> Selection:
-        """The fields of one cluster and of the route to it: the one for the prefix / if there is one, else the first busy one."""
-        name = choose(self.names(), wanted, self._routes)
-        cluster, selection, routes = self._clusters[name], Selection(name), self._routes.get(name, [])
-        assignment = cluster.fields.get("load_assignment") or self._assignments.get(
+    def list_routes(self) -> list[routing.Route]:
+        """In the order of the files."""
+        return [route for routes in self._listed.values() for route in routes]
+
+    def choose_route(self, request: routing.Request) -> routing.Choice:
+        """As Envoy would."""
+        return self._router.choose_route(request)
+
+    def list_unevaluated(self) -> list[routing.Unevaluated]:
+        """The fields that can leave a choice open."""
+        return list(dict.fromkeys(self._router.unevaluated))
+
+    def select(self, wanted: str | None, position: int | None = None) -> Selection:
+        """The fields of one cluster and of its route at `position`, or else of the first that is likely to carry most traffic."""
+        name = wanted if wanted in self._clusters else choose(self.names(), wanted, self._resources.routes)
+        cluster, selection, routes = self._clusters[name], Selection(name), self._resources.routes.get(name, [])
+        assignment = cluster.fields.get("load_assignment") or self._resources.assignments.get(
             cluster.at("eds_cluster_config", "service_name").text or name, Value()
         )
         _add_endpoints(selection, cluster, assignment)
@@ -91,38 +92,52 @@ class Configuration:
         _add_cluster(selection, cluster)
         selection.findings += find_role_checks(list(_check_settings(cluster, assignment)), selection.addresses)
         if routes:
-            route = min(routes, key=lambda route: (route.is_side, route.entry.at("match", "prefix").text != "/"))
+            route = routes[position] if position is not None and position < len(routes) else min(routes, key=lambda route: route.kind)
             _add_route(selection, route)
             selection.findings += [*_unread_route(route), *self._unread_listener(route), *describe_requests(routes)]
             _add_other_routes(selection, route, [other for other in routes if other is not route])
         else:
             selection.findings.append(finding("route", "no_route"))
-        for bootstrap in (value for value in self._mappings if value.fields.keys() & _RESOURCES):
+        for bootstrap in self._bootstraps:
             selection.findings += unread(bootstrap, _RESOURCES)
-        selection.findings += [
-            finding(f"cluster {OMITTED}", "other_upstream", "", other.line) for other in self._clusters.values() if other is not cluster
-        ]
+        others = islice((other for other in self._resources.clusters.values() if other is not cluster), _OTHERS_LISTED)
+        selection.findings += [finding(f"cluster {OMITTED}", "other_upstream", "", other.line) for other in others]
         return selection
+
+    @cached_property
+    def _listed(self) -> dict[int, list[routing.Route]]:
+        """By the identity of their entry."""
+        found = [(route, name, position) for name in self._clusters for position, route in enumerate(self._resources.routes.get(name, ()))]
+        has_sites = len({id(route.host) for route, _, _ in found if not route.is_tcp}) > 1
+        entries = {id(route.entry): route for route, _, _ in found}
+        described = {key: (self._name_route(route, has_sites), route.kind, route.list_shares()) for key, route in entries.items()}
+        listed: dict[int, list[routing.Route]] = {}
+        for route, pool, position in sorted(found, key=lambda each: each[0].entry.line):
+            name, kind, shares = described[id(route.entry)]
+            listed.setdefault(id(route.entry), []).append(
+                routing.Route(pool, position, name, kind, "", route.entry.line, shares.get(pool, 1))
+            )
+        return listed
+
+    @cached_property
+    def _router(self) -> Router:
+        return Router(self._resources, self._listed, lambda line: ("", line))
+
+    def _name_route(self, route: Route, has_sites: bool) -> str:
+        if route.is_tcp:
+            listener = self._resources.find_chain(route.entry).listener
+            port = listener.at("address", "socket_address", "port_value").text
+            return f":{port}" if port else listener.at("name").text or "tcp_proxy"
+        domain = "".join(domain.text for domain in route.host.at("domains").items[:1]) if has_sites else ""
+        path = route.path or route.entry.at("name").text or "/"
+        return path if domain in ("", "*") else f"{domain}{path}" if path.startswith("/") else f"{domain} {path}"
 
     def _unread_listener(self, route: Route) -> Iterator[Finding]:
         """The listener and the filter chain through which a route's requests come."""
-        for listener in self._mappings:
-            for chain in (*listener.at("filter_chains").listed(), *listener.at("default_filter_chain").listed()):
-                own = (value for entry in chain.at("filters").listed() for value in (entry, *entry.fields.values()))
-                if any(value is route.manager or value is route.entry for value in own):
-                    yield from unread(listener, ("filter_chains", "default_filter_chain"))
-                    yield from unread(chain, ("filters",))
-                    yield from unread_filters(chain.at("filters"), ())
-
-    def _add_routes(self, configuration: Value, manager: Value) -> None:
-        for host in configuration.at("virtual_hosts").listed():
-            for entry in host.at("routes").listed():
-                self._register(Route(entry.at("route"), entry, host, manager, table=configuration))
-
-    def _register(self, route: Route) -> None:
-        weighted = [entry.at("name").text for entry in route.action.at("weighted_clusters", "clusters").listed()]
-        for name in dict.fromkeys(filter(None, (route.action.at("cluster").text, *weighted))):
-            self._routes.setdefault(name, []).append(route)
+        listener, chain = self._resources.find_chain(route.entry if route.is_tcp else route.manager)
+        yield from unread(listener, ("filter_chains", "default_filter_chain"))
+        yield from unread(chain, ("filters",))
+        yield from unread_filters(chain.at("filters"), ())
 
 
 def _add(selection: Selection, scope: Scope, words: Words, line: int, path: DataPath = ()) -> None:
@@ -161,7 +176,7 @@ def _add_cluster(selection: Selection, cluster: Value) -> None:
         if name in vocabulary.CLUSTER:
             for words, line in vocabulary.flattened(name, value):
                 _add(selection, "pool", words, line)
-    read = {*vocabulary.CLUSTER, *_CLUSTER_FIELDS - {"cluster_type"}, *_PROTOCOL_GROUPS, "type", "typed_extension_protocol_options"}
+    read = {*vocabulary.CLUSTER, *CLUSTER_FIELDS - {"cluster_type"}, *_PROTOCOL_GROUPS, "type", "typed_extension_protocol_options"}
     selection.findings += unread(cluster, read)
     if (kind := cluster.at("type")).text.upper() in ("LOGICAL_DNS", "ORIGINAL_DST"):
         selection.findings.append(

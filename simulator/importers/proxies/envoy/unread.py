@@ -43,9 +43,14 @@ def unread_filters(filters: Value, read: Collection[str]) -> Iterator[Finding]:
     for entry in filters.listed():
         name = filter_name(entry)
         yield from unread(entry, ("typed_config", "config"))
-        if name not in read and not _HARMLESS_FILTERS.fullmatch(name):
+        if name not in read and not is_harmless(entry):
             is_builtin = "envoy." in entry.at("name").text + entry.at("typed_config", "@type").text
             yield finding(f"filter {_shown(name) if is_builtin else redaction.NAME}", "not_modelled", "", entry.line)
+
+
+def is_harmless(entry: Value) -> bool:
+    """Whether a filter is known to pass ordinary requests on."""
+    return bool(_HARMLESS_FILTERS.fullmatch(filter_name(entry)))
 
 
 def filter_name(entry: Value) -> str:

@@ -1,0 +1,100 @@
+"""What routers match requests with: three-valued logic, regular expressions that take linear time, and an index of rules."""
+
+import re
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from itertools import product
+from typing import TypeVar
+
+from pydantic_core import SchemaError, SchemaValidator, core_schema
+
+T = TypeVar("T")
+Truth = bool | None
+"""None: the request and the file leave it open."""
+
+_INDEXED_AT_MOST = 100
+_LITERAL_START = re.compile(r"(?:[\w/-](?![?*{]))*", re.A)
+_HOST_AND_PORT = re.compile(r"\[?(.*?)\]?(?::([0-9]{1,5}))?", re.S)
+
+
+def all_of(truths: Iterable[Truth]) -> Truth:
+    """Three-valued `and`."""
+    return negate(any_of(map(negate, truths)))
+
+
+def any_of(truths: Iterable[Truth]) -> Truth:
+    """Three-valued `or`."""
+    result: Truth = False
+    for truth in truths:
+        if truth:
+            return True
+        if truth is None:
+            result = None
+    return result
+
+
+def negate(truth: Truth) -> Truth:
+    """Three-valued `not`."""
+    return None if truth is None else not truth
+
+
+def compile_regex(pattern: str) -> Callable[[str], bool] | None:
+    """A search for the pattern. Unlike `re`, it takes linear time whatever is uploaded. None for what it lacks, such as lookaheads."""
+    try:
+        return SchemaValidator(core_schema.str_schema(pattern=pattern, regex_engine="rust-regex")).isinstance_python
+    except SchemaError:
+        return None
+
+
+def find_literal_start(pattern: str) -> str:
+    """Text that every match of a regular expression starts with."""
+    found = _LITERAL_START.match(pattern.removeprefix("^"))
+    return found[0] if found and "|" not in _without_groups(pattern) else ""
+
+
+def _without_groups(pattern: str) -> str:
+    """Only the innermost groups without a character class are recognised."""
+    return pattern if "[" in pattern and "|" in pattern else re.sub(r"\([^()]*\)", "", re.sub(r"\\.", "", pattern))
+
+
+def split_host(host: str) -> tuple[str, str]:
+    """The name in lower case, and the port or an empty string."""
+    found = _HOST_AND_PORT.fullmatch(host.lower())
+    assert found, "both parts may be empty"
+    return found[1], found[2] or ""
+
+
+def list_by_port(listeners: Mapping[str, Sequence[T]], host: str) -> list[list[T]]:
+    """The listeners on the port that a Host header implies, and then all of them, since a container's ports may be mapped."""
+    port = split_host(host)[1]
+    implied = [port] if port else ["80", "443"] if host else []
+    return [[listener for port in ports for listener in listeners.get(port, ())] for ports in (implied, listeners)]
+
+
+class RuleIndex:
+    """Finds the few rules of a long list that a request may match."""
+
+    def __init__(self, rules: Iterable[tuple[Collection[str], Collection[str]]]) -> None:
+        """Each rule has the hosts and the path prefixes that it is limited to, or none. A host may start with `*.`."""
+        self._by_host: dict[tuple[str, str], list[int]] = {}
+        self._by_prefix: dict[str, list[int]] = {}
+        self._count = 0
+        for position, (hosts, paths) in enumerate(rules):
+            prefixes = {path[:_INDEXED_AT_MOST].lower() for path in paths} if 0 < len(paths) <= _INDEXED_AT_MOST else {""}
+            names = hosts if 0 < len(hosts) * len(prefixes) <= _INDEXED_AT_MOST else [""]
+            for key in product(names, prefixes):
+                self._by_host.setdefault(key, []).append(position)
+            for prefix in prefixes:
+                self._by_prefix.setdefault(prefix, []).append(position)
+            self._count += 1
+        self._lengths = sorted(set(map(len, self._by_prefix)))
+
+    def find(self, host: str, path: str | None) -> Sequence[int]:
+        """Their positions, in order. An empty host and a path of None are not known."""
+        if path is None:
+            return range(self._count)
+        folded = path.lower()
+        prefixes = [prefix for length in self._lengths if length <= len(folded) and (prefix := folded[:length]) in self._by_prefix]
+        if not host:
+            return sorted({position for prefix in prefixes for position in self._by_prefix[prefix]})
+        keys = product(("", host, "*." + host.partition(".")[2]), prefixes)
+        return sorted({position for key in keys for position in self._by_host.get(key, ())})
