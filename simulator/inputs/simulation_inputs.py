@@ -16,6 +16,7 @@ from simulator.inputs.documents import RunDocument, checked_journal, recordings_
 from simulator.inputs.errors import InputError
 from simulator.inputs.overrides import overridden
 from simulator.inputs.scenario_files import document_in
+from simulator.inputs.stated_traffic import with_stated_traffic
 from simulator.inputs.wrong_files import explain_failure, reject_other_kind
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, with_config
@@ -39,6 +40,8 @@ class Options:
     mapping: str | None = None
     today: int | None = None
     workers: int | None = None
+    rate: float | None = None
+    service_time: float | None = None
     today_strategy: str | None = None
     proxy_config: str | None = None
     upstream: str | None = None
@@ -106,6 +109,7 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
         document = parse(dict(apply(setup, document.document() if document else None, next(iter(replayed), None))))
     if document is None:
         raise InputError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
+    document = with_stated_traffic(document, options.rate, options.service_time, None if log else options.workers)
     before = base or Inputs(document)
     log, setup = log or before.log, setup or before.setup
     counted = {found[1] for pair in options.pairs if (found := re.match(r"(?:config\.)?servers\.([0-9]+)\.count=", pair))}
@@ -165,12 +169,11 @@ def _overridden(document: ScenarioDocument, options: Options) -> ScenarioDocumen
 def _check(options: Options) -> None:
     if options.upstream is not None and not options.proxy_config:
         raise InputError("--upstream chooses among the upstreams of a configuration. Add --proxy-config FILE.")
-    for flag, value in (("--workers", options.workers), ("--today-strategy", options.today_strategy)):
-        if value is not None and not options.recording:
-            raise InputError(
-                f"{flag} describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
-                "--set, such as --set servers.0.slots=4 or --set strategy.name=least_connections."
-            )
+    if options.today_strategy is not None and not options.recording:
+        raise InputError(
+            "--today-strategy describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
+            "--set, such as --set strategy.name=least_connections."
+        )
     if options.scenario == options.proxy_config == "-":
         raise InputError("Only one of SCENARIO and --proxy-config can be read from standard input.")
 

@@ -27,6 +27,7 @@ def fix(
     options: Options | None = None,
     objective: str | Mapping[str, object] | None = None,
     actions: Iterable[ActionLike] = (),
+    traffic: Mapping[str, float] | None = None,
     locks: Iterable[str] = (),
     allow: Iterable[str] = (),
     load: float = 1,
@@ -41,7 +42,7 @@ def fix(
 ) -> FixSearch:
     """Search for the fewest changes with which a load balancer or a diagram passes its stress test. Ctrl-C returns the best fix so far.
 
-    tests: those to pass, by default the whole suite. They, params, options, objective, actions, load and fault_s are as in `stress`.
+    tests: those to pass, by default all. They, params, options, objective, actions, traffic, load and fault_s are as in `stress`.
     locks: what must stay as it is: kinds of change such as "timeouts", or options by their dotted path.
     allow: "unsafe_retries" (of requests that are not idempotent), "no_affinity", "short_timeouts" (for responses) and "recent_version"
     (of your proxy). Each can break a site.
@@ -53,7 +54,7 @@ def fix(
     check_token(server, token)
     if not (interim is None or callable(interim)):
         raise DistvizError("interim must be a function that takes the result so far.", "interim")
-    loaded = variable(load_scenario(scenario, options, actions=actions))
+    loaded = variable(load_scenario(scenario, options, actions=actions, traffic=traffic))
     with user_errors():
         document = parse(loaded.to_dict())
         inputs = find_recordings(loaded, document)

@@ -129,8 +129,9 @@ def load_scenario(
     proxy_config: ProxyConfig | None = None,
     preset: str | None = None,
     servers: int | str | None = None,
+    traffic: Mapping[str, float] | None = None,
 ) -> Scenario:
-    """A validated scenario. Each of these overrides the one before: `scenario`, `preset`, `proxy_config`, `options`, `servers`.
+    """A validated scenario. Each overrides the one before: `scenario`, `preset`, `proxy_config`, `options`, `servers`, `traffic`.
 
     scenario: a scenario's or system's key, a file, a document, a `Scenario`, a `Log`, a `ProxyConfig` or a function under `@actors`.
     options: values by dotted path, such as {"arrivals.rate_per_s": 200, "duration_s": 10}.
@@ -138,12 +139,14 @@ def load_scenario(
     objective: an SLO, such as "p99 <= 300 ms, at most 0.1 % errors".
     log: replayed in place of the recording that the scenario names.
     servers: the number of a load balancer's servers, or a change such as "+2".
+    traffic: for a proxy's configuration without a log, what you know of "rate_per_s", "service_ms" and "workers". The rest is guessed.
     """
     require_type("actions", actions, Iterable, "a list of (seconds, kind, target)")
     require_type("objective", objective, str | None, "a string")
     require_type("log", log, Log | None, "the result of read_log()")
     require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
     require_type("preset", preset, str | None, "a string")
+    require_type("traffic", traffic, Mapping | None, 'a mapping, such as {"workers": 8}')
     if isinstance(scenario, Log):
         log, proxy_config = scenario, proxy_config or scenario.proxy_config
     elif isinstance(scenario, ProxyConfig):
@@ -162,7 +165,7 @@ def load_scenario(
         inputs = simulation_inputs.combined(given, base, log.recording if log else None, proxy_config.setup if proxy_config else None)
         if seed is not None or any(pair.startswith("seed=") for pair in pairs):
             inputs = replace(inputs, seed=None)
-        document = _changed(inputs.document, seed, actions)
+        document = _changed(_with_traffic(inputs.document, traffic), seed, actions)
     changes = {pair.partition("=")[0]: pair for pair in (*(scenario.changes if isinstance(scenario, Scenario) else ()), *pairs)}
     of_system = tuple(pair for path, pair in changes.items() if path.partition(".")[0] in ("config", *document.config))
     return Scenario(replace(inputs, document=document), of_system)
@@ -241,6 +244,14 @@ def _named(name: str) -> Inputs:
 def _current(document: ScenarioDocument) -> ScenarioDocument:
     """`document`, validated again if its system has been redefined."""
     return document if type(document.options) is document.facts.config else parse(document.document())
+
+
+def _with_traffic(document: ScenarioDocument, traffic: Mapping[str, float] | None) -> ScenarioDocument:
+    if not traffic:
+        return document
+    from simulator.scenarios.traffic_facts import state_traffic  # it loads the load balancer
+
+    return state_traffic(document, json.loads(as_json(traffic, "traffic")))
 
 
 def _changed(document: ScenarioDocument, seed: int | None, actions: Iterable[ActionLike]) -> ScenarioDocument:

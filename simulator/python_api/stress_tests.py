@@ -23,6 +23,7 @@ def stress(
     options: Options | None = None,
     objective: str | Mapping[str, object] | None = None,
     actions: Iterable[ActionLike] = (),
+    traffic: Mapping[str, float] | None = None,
     strategies: Iterable[str] = (),
     all_strategies: bool = False,
     proxy: str | None = None,
@@ -39,7 +40,7 @@ def stress(
 
     tests: keys such as "crash", or custom tests as {"key", "title", "actions"}. By default, the whole suite.
     params: parameters of the tests, such as {"slow.factor": 10}.
-    options, actions: change the scenario first, as in `load_scenario`. The scenario's actions are the test "own".
+    options, actions, traffic: change the scenario first, as in `load_scenario`. The scenario's actions are the test "own".
     objective: the SLO that a cell must meet. By default the scenario's, or else one that is scaled to its service times.
     strategies: names of rows besides the usual ones. proxy: recommend only what this product offers, such as "nginx".
     load: a factor for the scenario's load. fault_s: how long a fault lasts; by default, long enough for timeouts and checks to act.
@@ -47,7 +48,7 @@ def stress(
     """
     check_progress(progress)
     check_token(server, token)
-    loaded = variable(load_scenario(scenario, options, actions=actions))
+    loaded = variable(load_scenario(scenario, options, actions=actions, traffic=traffic))
     with user_errors():
         document = parse(loaded.to_dict())
         inputs = find_recordings(loaded, document)

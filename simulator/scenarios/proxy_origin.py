@@ -19,6 +19,10 @@ Scope = Literal["process", "inherited", "route", "pool", "outline"]
 The outline of all routes to an NGINX upstream sets no option. Only a patch needs it.
 """
 
+Fact = Literal["rate_per_s", "service_ms", "workers"]
+"""The numbers of example traffic: see traffic_facts.py."""
+FACT_FLAGS: dict[Fact, str] = {"rate_per_s": "--rate", "service_ms": "--service-time", "workers": "--workers"}
+
 Status = Literal["used", "approximated", "ignored"]
 Word = Annotated[str, Field(min_length=1, max_length=200)]
 LineNumber = Annotated[int, Field(ge=1, le=100_000_000)]
@@ -56,7 +60,10 @@ class Names(Part):
 
 
 class ProxyOrigin(Part):
-    """`options` are the load balancer options that `directives` gave, and the servers: the setup that changes are measured from."""
+    """`options` are the load balancer options that `directives` gave, and the servers: the setup that changes are measured from.
+
+    guesses: the numbers of example traffic that nobody has stated.
+    """
 
     product: ProductKey
     upstream: str = Field(max_length=40)
@@ -66,6 +73,7 @@ class ProxyOrigin(Part):
     report: list[Finding] = Field(max_length=MAX_FINDINGS)
     options: dict[str, JsonValue]
     names: Names | None = Field(default=None, exclude_if=not_)
+    guesses: dict[Fact, float] = Field(default_factory=dict, exclude_if=not_)
 
     def reports(self, reason: str) -> bool:
         """Whether a finding has this reason, such as "example_traffic"."""

@@ -36,7 +36,9 @@ def add_inputs(parser: ArgumentParser) -> None:
         metavar="SERVERS",
         help="the number of servers that handled the logged traffic; used to separate service time from queueing time",
     )
-    group.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
+    group.add_argument("--workers", type=int, metavar="N", help="how many requests each server processes at the same time")
+    group.add_argument("--rate", type=float, metavar="N", help="without a log: the requests per second of each pool (default: a guess)")
+    group.add_argument("--service-time", type=float, metavar="MS", help="without a log: the mean time of a request (default: a guess)")
     group.add_argument(
         "--today-strategy",
         metavar="NAME",

@@ -17,6 +17,8 @@ INPUT_OPTIONS = (
     "mapping",
     "today",
     "workers",
+    "rate",
+    "service_time",
     "today_strategy",
     "proxy_config",
     "upstream",

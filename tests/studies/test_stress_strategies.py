@@ -135,7 +135,7 @@ def test_a_deploy_names_ejections_that_outlast_its_steps():
 
 def test_example_traffic_leaves_a_small_pool_room_for_a_crash():
     table = compute(parse(proxies.apply(read(failure_samples.nginx()), None)), "none", "crash")
-    assert table.result.tests[0].detail == "39 % load" and "remaining capacity" not in table.result.caveat
+    assert table.plan["details"]["load"] == 1 and "remaining capacity" not in table.result.caveat
 
 
 def test_example_traffic_does_not_overload_a_server_with_a_backup():

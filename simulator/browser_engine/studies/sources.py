@@ -9,6 +9,7 @@ from simulator.browser_engine.links import Link, builtin, link_to, parsed, with_
 from simulator.browser_engine.studies.links import decode_request
 from simulator.rendering.series_colours import strategy_of
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.traffic_facts import state_traffic
 from simulator.stage.data import JsonObject
 from simulator.studies.causes.tasks import IN_CHALLENGE
 from simulator.studies.stress.api_requests import StressSource
@@ -32,12 +33,17 @@ def read_body(wanted: StressSource, body: JsonObject) -> Source:
         "stress_test": lambda stress_id: Source(decode_request(stress_id)[0], {}),
         "pool": _read_pool,
     }
-    (kind,) = wanted.model_fields_set
+    kind = wanted.kind
     if kind not in readers:
         raise refuse_server_feature(404)
     source = readers[kind](getattr(wanted, kind))
-    choices = {name: value for name, value in body.items() if name != kind}
-    return Source(source.link, {**source.request, **choices})
+    choices = {name: value for name, value in body.items() if name not in wanted.model_fields_set}
+    link = _add_traffic(source.link, wanted.traffic) if wanted.traffic else source.link
+    return Source(link, {**source.request, **choices})
+
+
+def _add_traffic(link: Link, raw: JsonObject) -> Link:
+    return link_to(state_traffic(link.document(), raw), scenario=link.scenario)
 
 
 def _read_stage(link_id: str) -> Source:

@@ -1,33 +1,21 @@
 """The scenario for a configuration that comes with neither a log nor a scenario."""
 
-from itertools import groupby
-
-from pydantic import JsonValue
-
 from simulator.engine.words import N_
-from simulator.importers.proxies.derivation import Json, Server, name_of
+from simulator.importers.proxies.derivation import Json
 from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
+from simulator.scenarios.checked import checked
 from simulator.scenarios.document import FORMAT
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES
+from simulator.scenarios.traffic_facts import Facts, guess_facts, write_facts
+from simulator.systems.load_balancer.config import Config
 
-EXAMPLE_SERVERS, EXAMPLE_LOAD, EXAMPLE_WORK_MS = 10, 0.7, 100
+EXAMPLE_SERVERS = 10
 _MAX_GROUPS = 100
 
 
 def build_example(setup: ProxySetup) -> Json:
-    """Capacities are taken to be in proportion to the weights, so that a weighted upstream is evenly loaded."""
-    derived = setup.derive()
-    servers = derived.servers or [Server()] * EXAMPLE_SERVERS
-    active = [server for server in servers if server.is_active] or servers
-    if name_of(derived.options.get("strategy")) == "first" and active[0].max_connections is None:
-        active = active[:1]  # the others only take over when it fails
-    mean_weight = sum(server.weight for server in active) / len(active)
-    groups: list[JsonValue] = [
-        {"count": len(list(run)), "speed": min(max(round(weight / mean_weight, 4), 0.001), 1000)}
-        for weight, run in groupby(server.weight for server in servers)
-    ]
-    check_groups(len(groups))
+    """Equal servers, whatever their weights. `guess_traffic` adds the numbers once the file's limits are known."""
     name = PRODUCT_NAMES[setup.product]
     return {
         "format": FORMAT,
@@ -35,13 +23,14 @@ def build_example(setup: ProxySetup) -> Json:
         "title": {"en": f"{name} configuration", "zh-hans": f"{name} 配置"},
         "duration_s": 120,
         "warm_up_s": 10,
-        "config": {
-            "arrivals": {"law": "poisson", "rate_per_s": round(EXAMPLE_LOAD * len(active) * 1000 / EXAMPLE_WORK_MS, 3)},
-            "service": {"law": "exponential", "mean_ms": EXAMPLE_WORK_MS},
-            "servers": groups,
-            "sources": {"population": EXAMPLE_CLIENTS},
-        },
+        "config": {"servers": [{"count": len(setup.derive().servers) or EXAMPLE_SERVERS}], "sources": {"population": EXAMPLE_CLIENTS}},
     }
+
+
+def guess_traffic(config: Config) -> tuple[Config, Facts]:
+    """`config` with a rate, a service time and workers, and those guesses."""
+    guesses = guess_facts(config, {})
+    return checked(Config, write_facts(config, guesses), "config"), guesses
 
 
 def check_groups(count: int) -> None:

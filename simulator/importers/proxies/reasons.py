@@ -163,7 +163,10 @@ REASONS = {
     "patched": Reason("used", N_("This is the file with the patch of a fix applied. Line numbers are those from before the patch.")),
     "example_traffic": Reason(
         "approximated",
-        N_("No scenario or log was given, so traffic and server capacities are examples: 100 ms per request at 70 % load."),
+        N_(
+            "No scenario or log was given, so traffic and server capacities are examples. "
+            "Add a log, or state --rate, --service-time and --workers."
+        ),
         True,
     ),
     "random_ring": Reason(

@@ -11,7 +11,7 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, name_of, nested
-from simulator.importers.proxies.example_traffic import build_example, check_groups
+from simulator.importers.proxies.example_traffic import build_example, check_groups, guess_traffic
 from simulator.importers.proxies.logged_traffic import add_logged_traffic
 from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.products import PRODUCTS
@@ -63,6 +63,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     if recording is not None:
         new = add_logged_traffic(new, setup, recording, document.proxy)
+    new, guesses = guess_traffic(new) if scenario is None else (new, {})
     actions = _actions(document, old, new, findings)
     canonical = new.model_dump(mode="json")
     options = {name: value for name, value in canonical.items() if name not in TRAFFIC}
@@ -70,7 +71,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
         "config": canonical,
         "actions": actions,
         "compare": _lanes(setup, derived, new),
-        "proxy": setup.origin(derived, options, findings).model_dump(mode="json"),
+        "proxy": setup.origin(derived, options, findings).model_copy(update={"guesses": guesses}).model_dump(mode="json"),
     }
 
 

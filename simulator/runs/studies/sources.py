@@ -9,6 +9,8 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.privacy.redaction import known_scenario, redacted_document
 from simulator.runs.recordings.storage import described
+from simulator.scenarios.document import parse
+from simulator.scenarios.traffic_facts import state_traffic
 from simulator.studies.stress.balancer.pool import describe_pool
 
 Json = Mapping[str, object]
@@ -49,6 +51,11 @@ def read_pool(raw: Json) -> Source:
     servers = raw.get("servers")
     is_large = bool(raw.get("proxy")) and isinstance(servers, int | float) and servers > SMALL_POOL
     return Source(web_jobs.call(describe_pool, raw, small=not is_large))
+
+
+def add_traffic(source: Source, raw: Json) -> Source:
+    """The scenario with what the user knows of its example traffic."""
+    return source._replace(document=state_traffic(parse(dict(source.document)), raw).document())
 
 
 def _include_journal(run: Run, who: Who) -> Json:

@@ -23,13 +23,20 @@ class StressSource(Request):
     stress_test: Omittable[Id] = Field(None, description=N_("The id of a stress test, whose scenario is tested again."))
     fix: Omittable[Id] = Field(None, description=N_("The id of a search for a fix, whose scenario is tested without the fix."))
     pool: Omittable[JsonObject] = None
+    traffic: Omittable[JsonObject] = None
 
     example = {"pool": {"servers": 3, "rate_per_s": 10, "service_ms": 50}, "tests": ["crash"], "seeds": 2, "fault_s": 5}
+
+    @property
+    def kind(self) -> str:
+        """The field that names the scenario."""
+        (name,) = self.model_fields_set - {"traffic"}
+        return name
 
     @classmethod
     def check_combination(cls, given: Collection[str]) -> None:
         """There is exactly one source."""
-        if len(given) != 1:
+        if len({*given} - {"traffic"}) != 1:
             raise Mistake("scenario", N_("Give exactly one of scenario, document, run, comparison, recording, stress_test, fix and pool."))
 
     @classmethod

@@ -5,7 +5,7 @@ from rest_framework import serializers as s
 
 from simulator.studies.fix.verdict.model import FixResult
 from simulator.studies.stress.api_requests import StressSource
-from simulator.studies.stress.balancer.pool import Pool
+from simulator.studies.stress.balancer.pool import Pool, StatedTraffic
 from simulator.studies.stress.verdict.model import StressResult
 from simulator.web.api import shapes
 from simulator.web.api.request_serializers import field_of, serializer_of
@@ -20,11 +20,16 @@ class StressPool(serializer_of(Pool)):  # type: ignore[misc]
     """Equal servers with Poisson arrivals and exponential service times. `workers`: the concurrent requests of each."""
 
 
+class StressTraffic(serializer_of(StatedTraffic)):  # type: ignore[misc]
+    """What you know of the traffic of a proxy configuration that has no log. The rest is guessed."""
+
+
 class SharedChoices(serializer_of(StressSource)):  # type: ignore[misc]
     """What a stress test and a search for a fix both take."""
 
     # Only for the OpenAPI document: Pool and StressRequest validate these, as they do in every interface.
     pool = StressPool(required=False)
+    traffic = StressTraffic(required=False)
     tests = s.ListField(
         child=s.JSONField(), required=False, help_text=N_("The columns: keys of the suite, or objects with key, params, title and actions.")
     )

@@ -65,6 +65,7 @@ def record_patch(document: ScenarioDocument, config: Mapping[str, object]) -> Pr
         upstream=origin.upstream,
         servers=len(after.servers),
         strategy=after.strategy,
+        guesses=origin.guesses,
         directives=directives,
         report=_update_report(origin.report, before, after),
         options={name: value for name, value in wanted.model_dump(mode="json").items() if name not in TRAFFIC},

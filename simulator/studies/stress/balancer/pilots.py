@@ -16,7 +16,7 @@ from simulator.studies.stress.balancer.cells import CellResult, Runner
 from simulator.studies.stress.balancer.faults import SERVERS
 from simulator.studies.stress.balancer.log_gaps import LogGap, find_log_gap
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.plan import CALM, Details, build_scenario
+from simulator.studies.stress.balancer.plan import CALM, Details, build_scenario, find_load_factor
 from simulator.studies.stress.balancer.server_fault import measure_remaining
 from simulator.studies.stress.log_warnings import list_log_warnings
 from simulator.studies.stress.request import MAX_SEEDS
@@ -74,7 +74,7 @@ def run_setup(document: ScenarioDocument, details: Details, runner: Runner, inpu
 
     span_s = scenario["duration_s"] - scenario["warm_up_s"]
     victims = _rank_victims(config, calm.attempts.tolist(), measure_loss)
-    measured, stated = calm.totals.sent / span_s, _find_peak_rate(config) * details["load"] * details["example_scale"]
+    measured, stated = calm.totals.sent / span_s, _find_peak_rate(config) * find_load_factor(details)
     scale = stated / measured if stated and measured and not config.attacks else 1.0
     log = examine_log(document, inputs) if document.recordings() else None
     # Rejected rows are counted but not quoted, because a stress test can be shared without its log.

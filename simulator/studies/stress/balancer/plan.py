@@ -19,7 +19,6 @@ from simulator.scenarios.size import expected_work
 from simulator.studies.stress.balancer.faults import Window, list_actions, list_suite
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.rows import PlannedRow, Strategy, list_rows
-from simulator.studies.stress.balancer.server_fault import find_largest_server, measure_remaining
 from simulator.studies.stress.balancer.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.studies.stress.plan import PlanOf
 from simulator.studies.stress.request import StressRequest
@@ -30,10 +29,6 @@ from simulator.systems.load_balancer.slowest import find_slowest_ms
 
 Json = dict[str, JsonValue]
 CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
-USUAL_REMAINING = 0.9
-"""The capacity that ten equal servers have left after a crash."""
-LONE_SERVER_SCALE = 0.5
-"""Nothing remains of a single active server. At the full example load, its queue alone would miss the default SLO."""
 PERCENTILE, IDLE_MARGIN = 0.99, 1.5
 """Of the default SLO. With a log, its limit is at least this multiple of that percentile at an idle server."""
 RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
@@ -42,7 +37,7 @@ RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
 class Details(TypedDict):
     """rows: those to compute. folded: how many others there are. wanted_s: see Timing. product: the key of the user's proxy, or "".
 
-    load: the request's factor. example_scale: a further one, which leaves example traffic room for a crash.
+    load: the request's factor. example_scale: a further one, only in the plans of earlier releases.
     """
 
     rows: list[PlannedRow]
@@ -53,7 +48,7 @@ class Details(TypedDict):
     has_default_slo: bool
     late_ms: float
     load: float
-    example_scale: float
+    example_scale: NotRequired[float]
     fault_s: float
     wanted_s: float
     is_shortened: bool
@@ -99,7 +94,6 @@ def plan_strategies(document: ScenarioDocument, request: StressRequest, inputs: 
         has_default_slo=not (request.objective or document.objective),
         late_ms=late_ms,
         load=request.load,
-        example_scale=_scale_example(document),
         fault_s=0,
         wanted_s=0,
         is_shortened=False,
@@ -121,6 +115,11 @@ def plan_strategies(document: ScenarioDocument, request: StressRequest, inputs: 
     return StrategiesPlan(subject="strategies", request=given, runs=runs, requests=requests, details=details)
 
 
+def find_load_factor(details: Details) -> float:
+    """By which a cell multiplies the scenario's load."""
+    return details["load"] * details.get("example_scale", 1)
+
+
 def count_warm_up_steps(document: ScenarioDocument, fault_s: float) -> int:
     """The scenario's warm-up comes first, in whole steps, and is at most as long as a fault."""
     return min(STEPS_DURING, ceil(document.warm_up_s / fault_s * STEPS_DURING))
@@ -137,7 +136,7 @@ def build_scenario(
 ) -> CellScenario:
     """The scenario of a cell. victims: see `list_actions`."""
     raw, config, is_own = document.document(), get_balancer(document), test["key"] == OWN
-    arrivals = raw["config"]["arrivals"] | _scale_arrivals(config, details["load"] * details["example_scale"], is_own)
+    arrivals = raw["config"]["arrivals"] | _scale_arrivals(config, find_load_factor(details), is_own)
     scenario = CellScenario(
         format=raw["format"],
         system=raw["system"],
@@ -168,15 +167,6 @@ def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapp
     if given is None and document.recordings():  # with a slow endpoint, even an idle server would miss a limit derived from the mean
         late_ms = max(late_ms, round_up_limit_ms(IDLE_MARGIN * find_slowest_ms(get_balancer(document), inputs, PERCENTILE)))
     return given or Objective(percentile=PERCENTILE, below_ms=float(late_ms), failure_share=0.01), late_ms
-
-
-def _scale_example(document: ScenarioDocument) -> float:
-    """A small pool cannot lose a server at the load that an import makes up. That would fail it whatever its configuration."""
-    if not (document.proxy and document.proxy.reports("example_traffic")):
-        return 1.0
-    config = get_balancer(document)
-    remaining = measure_remaining(config, [find_largest_server(config)])
-    return min(1.0, round(remaining / USUAL_REMAINING, 2)) or LONE_SERVER_SCALE
 
 
 def _scale_arrivals(config: Config, factor: float, is_whole: bool) -> Json:

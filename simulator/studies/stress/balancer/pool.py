@@ -11,6 +11,7 @@ from simulator.scenarios.document import FORMAT
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES as PRODUCT_NAMES  # for the web, which does not import scenarios
 from simulator.scenarios.proxy_origin import ProductKey
+from simulator.scenarios.traffic_facts import StatedTraffic as StatedTraffic  # for the web too
 from simulator.systems.load_balancer.config import SLOTS_AT_MOST
 
 CLIENTS = 10_000

@@ -36,12 +36,6 @@ def measure_remaining(config: Config, lost: Sequence[int]) -> float:
     return sum(capacity for server, capacity in enumerate(capacities) if server not in lost) / sum(capacities)
 
 
-def find_largest_server(config: Config) -> int:
-    """The first of the servers with the most capacity."""
-    capacities = _list_capacities(config)
-    return capacities.index(max(capacities))
-
-
 def _list_capacities(config: Config) -> list[float]:
     groups = [group for group in config.servers for _server in range(group.count)]
     return [0.0 if group.backup or group.disabled else group.speed * group.slots for group in groups]

@@ -59,7 +59,7 @@ def list_setup_assumptions(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
     if details["load"] != 1:
         yield Phrase(N_("{factor}× the load"), factor=number(details["load"]))
-    if details["example_scale"] != 1:
+    if details.get("example_scale", 1) != 1:
         yield Phrase(N_("{factor}× the example traffic, because the pool is small"), factor=number(details["example_scale"]))
     yield from _list_implicit_settings(grid)
     chosen = [name_victims(grid, test) for test in grid.tests if details["tests"][test]["key"] in SERVER_FAULTS]
