@@ -64,10 +64,11 @@ def split_host(host: str) -> tuple[str, str]:
 
 
 def list_by_port(listeners: Mapping[str, Sequence[T]], host: str) -> list[list[T]]:
-    """The listeners on the port that a Host header implies, and then all of them, since a container's ports may be mapped."""
+    """The listeners to try: those on the Host header's port, and if it names none of their ports, then all, as ports may be mapped."""
     port = split_host(host)[1]
     implied = [port] if port else ["80", "443"] if host else []
-    return [[listener for port in ports for listener in listeners.get(port, ())] for ports in (implied, listeners)]
+    choices = [implied] if port and port in listeners else [implied, list(listeners)]
+    return [[listener for port in ports for listener in listeners.get(port, ())] for ports in choices]
 
 
 class RuleIndex:

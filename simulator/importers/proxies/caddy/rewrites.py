@@ -62,7 +62,7 @@ def _try_file(file: str, state: State) -> list[State]:
     found = _set_uri(file, state)
     if found.path is None or re.search(r"[*\[]", file):
         return [found._replace(path=None)]
-    path = clean("/" + found.path)
+    path = clean(f"/{found.path}/").removesuffix("/") + "/" * file.partition("?")[0].endswith("/") or "/"
     return [found._replace(path=path), found._replace(path=path[1:])]
 
 

@@ -23,12 +23,9 @@ class _Site:
         self.is_wildcard = any("*" in address.host or not address.host for address in addresses)
         self.host_length = max(len(address.host.replace("*", "")) for address in addresses)
         self.path_length = len(max((address.path for address in addresses), key=lambda path: len(path.replace("*", ""))))
-        by_path: dict[str, list[str]] = {}
-        for address in addresses:
-            by_path.setdefault(address.path, []).append(address.host)
         self._pairs = [
-            (match_hosts(hosts, node) if all(hosts) else Matcher(), match_paths([path], node) if path else Matcher())
-            for path, hosts in by_path.items()
+            (match_hosts(hosts, node) if hosts else Matcher(), match_paths([path], node) if path else Matcher())
+            for path, hosts in _pair_hosts(addresses).items()
         ]
 
     def test(self, state: State) -> Truth:
@@ -77,6 +74,20 @@ class Sites:
             found = found or [site for listener in listeners for site in listener.find(state)]
         is_named = bool(host) and any(not site.is_wildcard for site in found)
         return list({id(node): node for node in (*(site.node for site in found), *(() if is_named else self.variable))}.values())
+
+
+def _pair_hosts(addresses: Sequence[_Address]) -> dict[str, list[str]]:
+    """By path. Caddy drops the hosts after an address without one, and then a pair that is empty, although it would match everything."""
+    by_path: dict[str, list[str]] = {}
+    has_catch_all = False
+    for host, path in addresses:
+        hosts = by_path.setdefault(path, [])
+        if host and not has_catch_all:
+            hosts.append(host)
+        elif not has_catch_all:
+            hosts.clear()
+            has_catch_all = True
+    return {path: hosts for path, hosts in by_path.items() if path or hosts} or {"": []}
 
 
 def _group_addresses(site: Node, ports: dict[str, str]) -> dict[str, list[_Address]]:

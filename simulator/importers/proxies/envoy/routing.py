@@ -78,10 +78,11 @@ class Router:
 
     def choose_route(self, request: Request) -> Choice:
         """Only a connection manager logs a path. So a request that has one goes to a TCP proxy only if its port says so."""
-        on_port, anywhere = list_by_port(self._all, request.host)
+        on_port, *anywhere = list_by_port(self._all, request.host)
+        with_http = list_by_port(self._http, "")[-1:] if request.target and self._http and anywhere else []
         name = split_host(request.host)[0]
         found: list[tuple[_Entrance, Choice]] = []
-        for listeners in (on_port, list_by_port(self._http, "")[1] if request.target else [], anywhere):
+        for listeners in (on_port, *(with_http or anywhere)):
             entrances = [] if found else [entrance for listener in listeners for entrance in listener.find(name)]
             found += [(entrance, choice) for entrance in entrances if (choice := _enter(entrance, request))]
         choice = _unite(choice for _, choice in found) if found else Choice(may_answer=True)
