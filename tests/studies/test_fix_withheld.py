@@ -9,8 +9,8 @@ from simulator.engine.clock import MS
 from simulator.importers import proxies
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.fix.balancer import shapes, withholding
 from simulator.studies.fix.balancer import subject as balancer
-from simulator.studies.fix.balancer import withholding
 from tests.studies.fix_searches import FILES, imported, set_up
 from tests.studies.stress_tables import pool
 
@@ -110,7 +110,7 @@ def test_a_connect_timeout_outlasts_a_repeated_syn():
 
 def test_the_only_server_gets_no_check():
     menu, withheld = sort_remedies(":80 {\n\treverse_proxy 192.0.2.1:80\n}\n", options={"health": {"path": "/ready"}})
-    assert not [key for key in menu if "health" in key or "ejection" in key] and withholding.ONLY_SERVER in withheld
+    assert not [key for key in menu if "health" in key or "ejection" in key] and shapes.ONLY_SERVER in withheld
 
 
 @pytest.mark.parametrize("key", ["no_passive_checks", "many_fails", "brief_fail_timeout"])

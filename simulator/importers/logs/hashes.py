@@ -88,9 +88,13 @@ def _address(text: str, port_follows: bool = False) -> tuple[str, bytes]:
 
 
 def _ip_hash(text: str) -> int:
-    """NGINX's ip_hash, which uses the first three bytes of an IPv4 address and all of an IPv6 address."""
+    """NGINX's ip_hash, which uses the first three bytes of an IPv4 address and all of an IPv6 address.
+
+    It is the remainder modulo 6271. The quotient is the last byte, so that another hash can tell the clients of a network apart.
+    """
     packed = _address(text)[1] or bytes(4)
-    return reduce(lambda value, byte: (value * 113 + byte) % 6271, packed[:3] if len(packed) == 4 else packed, 89)
+    of_network = reduce(lambda value, byte: (value * 113 + byte) % 6271, packed[:3] if len(packed) == 4 else packed, 89)
+    return of_network + 6271 * packed[-1]
 
 
 def _source(text: str) -> int:

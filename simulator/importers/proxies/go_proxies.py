@@ -6,7 +6,7 @@ from simulator.importers.durations import duration_ms
 from simulator.importers.proxies.derivation import DAY_MS, Json, Range, Reader
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS
-from simulator.importers.proxies.selection import Selection, is_ip_address
+from simulator.importers.proxies.selection import Selection, may_hide_servers
 from simulator.systems.load_balancer.config import Config
 
 CHECK_INTERVAL_MS, CHECK_TIMEOUT_MS = 30_000, 5000
@@ -74,5 +74,5 @@ def add_address(selection: Selection, address: str, keyword: str, place: tuple[s
     host = selection.logged_as[-1].rpartition(":")[0].strip("[]")
     if authority.startswith(("{", "$")):
         selection.findings.append(finding(f"{keyword} {ADDRESS}", "variable_address", *place))
-    elif not is_socket and host not in ("", "localhost") and not is_ip_address(host):
+    elif not is_socket and may_hide_servers(host):
         selection.findings.append(finding(f"{keyword} {ADDRESS}", "host_name", *place))

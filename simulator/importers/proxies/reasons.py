@@ -131,7 +131,11 @@ REASONS = {
     ),
     "purged": Reason("approximated", N_("HAProxy closes idle connections gradually; simulated as an idle timeout of twice this delay.")),
     "connections": Reason("approximated", N_("Simulated as a limit on in-flight requests; idle connections are not counted.")),
-    "per_connection": Reason("approximated", N_("The proxy balances connections; each request is simulated as one connection.")),
+    "per_connection": Reason(
+        "approximated",
+        N_("The proxy balances TCP connections. Each is simulated as one short request, so the results do not cover long-lived ones."),
+        True,
+    ),
     "other_conditions": Reason("approximated", N_("Sets {option}. Conditions that never occur in the simulation have no effect.")),
     "rate_delay": Reason(
         "approximated", N_("Requests above the rate are admitted at once while the burst lasts; NGINX delays them."), True

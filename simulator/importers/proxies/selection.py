@@ -95,6 +95,11 @@ def is_ip_address(host: str) -> bool:
     return True
 
 
+def may_hide_servers(host: str) -> bool:
+    """Whether a server's host is a name that DNS or a load balancer can give to several machines."""
+    return host.lower() not in ("", "localhost") and not is_ip_address(host)
+
+
 def choose(names: Sequence[str], wanted: str | None, likely: Collection[str] = ()) -> str:
     """The upstream that the user named, or the only one, or the only `likely` one. Otherwise Mistake lists the choices."""
     listed = name_list(names, _NAMES_LISTED)

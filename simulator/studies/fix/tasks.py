@@ -58,11 +58,15 @@ class Item(TypedDict):
 
 
 class SetupTest(TypedDict):
-    """A test as the search knows it. suite_role: of a check that is a test of the suite, which the user did not select."""
+    """A test as the search knows it. suite_role: of a check that is a test of the suite, which the user did not select.
+
+    needs_server: only another server can pass it, so settings are not screened in it.
+    """
 
     key: str
     role: Role
     suite_role: NotRequired[Role]
+    needs_server: NotRequired[bool]
 
 
 class SetupOf(TypedDict, Generic[DetailsT]):
@@ -70,6 +74,7 @@ class SetupOf(TypedDict, Generic[DetailsT]):
 
     load: without a fault, as a share of the bottleneck's capacity. details: the subject's own, such as the measured service times.
     adds_by_hand: a patch has new servers only as comments, so its other changes must be harmless without them.
+    adds_only_for_load: more servers are tried only if the usual load or the scenario's own faults need them.
     """
 
     menu: list[Item]
@@ -77,6 +82,7 @@ class SetupOf(TypedDict, Generic[DetailsT]):
     objective: dict[str, JsonValue]
     load: float
     adds_by_hand: NotRequired[bool]
+    adds_only_for_load: NotRequired[bool]
     details: DetailsT
 
 

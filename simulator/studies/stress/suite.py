@@ -32,12 +32,13 @@ class Parameter:
 
 @dataclass(frozen=True, slots=True)
 class SuiteTest:
-    """reason: why the suite has it. params: with their defaults."""
+    """reason: why the suite has it. params: with their defaults. is_default: false if it runs only on request."""
 
     key: str
     title: str
     reason: str
     params: tuple[Parameter, ...] = ()
+    is_default: bool = True
 
 
 class PlannedTest(TypedDict):
@@ -51,7 +52,7 @@ class PlannedTest(TypedDict):
 
 def select_tests(suite: Sequence[SuiteTest], request: StressRequest) -> list[PlannedTest]:
     """The columns that `request` asks for; by default the whole suite. suite: the tests that apply to the scenario. Raises Mistake."""
-    chosen = request.tests or [ChosenTest(key=test.key) for test in suite]
+    chosen = request.tests or [ChosenTest(key=test.key) for test in suite if test.is_default]
     by_key = {test.key: test for test in suite}
     planned: list[PlannedTest] = []
     for index, test in enumerate(chosen):

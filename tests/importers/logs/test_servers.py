@@ -104,7 +104,7 @@ def sdbm(key):
         ("nginx_path", "GET /a//c/../%62/?x=1 HTTP/2.0", CRC32, zlib.crc32(b"/a/b/")),
         ("nginx_address", "10.1.2.3:80", CRC32, zlib.crc32(b"10.1.2.3")),
         ("nginx_binary_address", "::1", CRC32, zlib.crc32(bytes(15) + b"\1")),
-        ("nginx_ip_hash", "10.1.2.3", IP_HASH, (((89 * 113 + 10) * 113 + 1) * 113 + 2) % 6271),
+        ("nginx_ip_hash", "10.1.2.3", IP_HASH, (((89 * 113 + 10) * 113 + 1) * 113 + 2) % 6271 + 6271 * 3),
         ("haproxy_uri", "GET /caf#C3#A9/menu?x=1 HTTP/1.1", HAPROXY, sdbm("/café/menu".encode())),
         ("haproxy_uri_whole", "/item/7?x=1", HAPROXY, sdbm(b"/item/7?x=1")),
         ("haproxy_source", "10.1.2.3:4711", HAPROXY, 0x0A010203),

@@ -249,7 +249,9 @@ def _retries(plan: Plan, goal: Goal) -> None:
     if today.retries and not wanted.retries:
         plan.remove("lb_retries", "lb_try_duration", "lb_try_interval")
     elif wanted.retries:
-        if wanted.retries != today.retries or (not wanted.within_ms and today.within_ms and wanted.retries == MAX_RETRIES):
+        is_implied = wanted.within_ms and wanted.retries == MAX_RETRIES and not plan.find("lb_retries")  # by the duration
+        loses_duration = not wanted.within_ms and today.within_ms and wanted.retries == MAX_RETRIES
+        if loses_duration or (wanted.retries != today.retries and not is_implied):
             _set(plan, "lb_retries", wanted.retries)
         _duration(plan, "lb_try_duration", today.within_ms, wanted.within_ms)
         _duration(plan, "lb_try_interval", today.wait_ms, wanted.wait_ms)

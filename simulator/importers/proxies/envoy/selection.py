@@ -16,7 +16,7 @@ from simulator.importers.proxies.envoy.unread import filter_name, unread, unread
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
 from simulator.importers.proxies.role_checks import Setting, find_role_checks
-from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose, is_ip_address
+from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose, may_hide_servers
 from simulator.importers.proxies.tree import Value, is_json
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding, Scope
@@ -278,7 +278,7 @@ def _add_endpoint(selection: Selection, entry: Value, address: Value, parameters
     selection.add_server(written, written)
     original = Original(["endpoint", written, *parameters], "", path=entry.path)
     selection.add("pool", ["endpoint", ADDRESS, *parameters], ("", entry.line), original)
-    if host and not is_ip_address(host):
+    if may_hide_servers(host):
         selection.findings.append(finding(f"endpoint {ADDRESS}", "host_name", "", entry.line))
 
 

@@ -10,8 +10,8 @@ from simulator.importers.proxies.haproxy import versions, vocabulary
 from simulator.importers.proxies.haproxy.routes import describe_requests
 from simulator.importers.proxies.haproxy.syntax import Line, Section, parse
 from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.redaction import NAME, OMITTED
-from simulator.importers.proxies.selection import Original, Selection, Words, check_server_count, choose
+from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
+from simulator.importers.proxies.selection import Original, Selection, Words, check_server_count, choose, may_hide_servers
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Scope
@@ -180,3 +180,13 @@ def _count_servers(selection: Selection, backend: Section) -> None:
             names = [f"{line.words[1]}{number}" for number in numbers]
         for name in names:
             selection.add_server(line.words[length - 1], f"{backend.name}/{name}")
+        if may_hide_servers(_find_host(line.words[length - 1])):
+            selection.findings.append(finding(f"server {ADDRESS}", "host_name", "", line.number))
+
+
+def _find_host(address: str) -> str:
+    """Empty for a socket, and for `*`, which is the address that the client connected to."""
+    family, _, rest = address.rpartition("@")
+    if rest.startswith(("/", "*")) or family.startswith(("unix", "abns", "fd", "sockpair")):
+        return ""
+    return (rest.rpartition(":")[0] if ":" in rest else rest).strip("[]")

@@ -19,7 +19,7 @@ from simulator.importers.proxies.nginx.unread import unread
 from simulator.importers.proxies.nginx.variables import Variables
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
-from simulator.importers.proxies.selection import Original, Selection, Words, choose, is_ip_address
+from simulator.importers.proxies.selection import Original, Selection, Words, choose, may_hide_servers
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, Scope
@@ -373,5 +373,5 @@ def _with_port(address: str, default_port: int) -> str:
 def _add_address(selection: Selection, node: Node, address: str, default_port: int) -> None:
     selection.add_server(address, _with_port(address, default_port))
     host = selection.logged_as[-1].rpartition(":")[0].strip("[]")
-    if not address.startswith("unix:") and not is_ip_address(host):
+    if not address.startswith("unix:") and may_hide_servers(host):
         selection.findings.append(finding(f"server {ADDRESS}", "host_name", node.label, node.line))

@@ -27,9 +27,12 @@ _OWN_RETRIES = N_("Other retry conditions are left out, because they would overr
 _OUTER_LIMITS = N_("No rate limit is added, because it would replace the limit_req of an outer block. Repeat that in the location first.")
 
 
-def method_of(strategy: Json, is_stream: bool = False) -> Words | None:
-    """The balancing method that is closest to `strategy`: no words for round robin, None if NGINX has nothing like it."""
-    key = "$remote_addr" if is_stream else "$request_uri"
+def method_of(strategy: Json, is_stream: bool = False, keeps_clients: bool = False) -> Words | None:
+    """The balancing method that is closest to `strategy`: no words for round robin, None if NGINX has nothing like it.
+
+    keeps_clients: a hash has to send each client to one server, as the file's method does.
+    """
+    key = "$remote_addr" if is_stream or keeps_clients else "$request_uri"
     match strategy:
         case {"name": "round_robin" | "smooth_weighted_round_robin" | "haproxy_round_robin"}:
             return []
@@ -126,7 +129,8 @@ def _text(words: Words) -> str:
 def _strategy(plan: Plan, goal: Goal) -> bool:
     if goal.wanted.strategy == goal.today.strategy:
         return True
-    method = method_of(goal.wanted.strategy.model_dump(), bool(plan.find("stream")))
+    keeps_clients = any(step.directive.words[0] == "ip_hash" for step in plan.find("method"))
+    method = method_of(goal.wanted.strategy.model_dump(), bool(plan.find("stream")), keeps_clients)
     if method is None:
         return False
     if method[:1] not in ([], ["least_conn"]) and any(server.backup for fate in goal.fates for server in fate):

@@ -85,7 +85,7 @@ class Candidates:
         """With a proxy, a strategy is that proxy's variant."""
         offered = {row["key"]: row for row in self.rows if row["directive"] and row["availability"] == "offered"}
         for remedy in list_remedies(config, self.scale):
-            if remedy.setting != "strategy" or not self.scale.product:
+            if remedy.setting != "strategy" or not self.scale.product or remedy.key == "address_hash":
                 yield remedy
             elif row := offered.get(remedy.key):
                 is_affinity_lost = misses_cookie(self.document) and remedy.key != STICKY

@@ -41,6 +41,7 @@ HARSH = (
     SuiteTest(LONGER_SERVICE, N_("Longer service"), N_("The service times are only estimates, and grow with new releases.")),
 )
 CHECKS = {test.key: test for test in (*ORDINARY, *HARSH)}
+OF_HTTP = (BROKEN_URL, BROKEN_BURST, BRIEF_ERRORS, ALL_ERRORS)
 
 SPIKE_GROWTH, OVERLOAD, MAX_SPIKE = 4 / 3, 1.3, 10
 """The larger spike exceeds the tested one by the first factor, and the capacity by the second, unless that takes more than the third."""

@@ -7,6 +7,7 @@ from simulator.engine.remedy import SERVERS, Permission
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.withheld import Withheld
 from simulator.studies.fix.balancer.candidates import Candidates, change_options
+from simulator.studies.fix.balancer.shapes import explain_shape, suits_shape
 from simulator.studies.fix.balancer.withholding import Site, explain_withholding
 from simulator.studies.fix.tasks import Candidate, Item
 from simulator.systems.load_balancer.remedies.base import KINDS, BalancerRemedy
@@ -26,7 +27,7 @@ class Offers:
 
 def sort_remedies(candidates: Candidates, site: Site) -> Offers:
     """The menu has the remedies that change something, alone or after one of OPENERS."""
-    offers, items = Offers(), dict[str, Item]()
+    offers, items = Offers(withheld=explain_shape(candidates.document)), dict[str, Item]()
     # Of equally good remedies the search takes the earlier, so KINDS is the order of preference.
     for before, remedy in sorted(_explore(candidates), key=lambda explored: [*KINDS].index(explored[1].kind)):
         if remedy.key in items or not _is_offered(candidates, site, before, remedy, offers):
@@ -49,7 +50,8 @@ def _explore(candidates: Candidates) -> list[tuple[Candidate, BalancerRemedy]]:
             later = candidates.list_remedies(change_options(candidates.original, opener.config))
             new = [remedy for remedy in later if remedy.key not in first or opener.key in remedy.companions]
             explored += [((opener.key,), remedy) for remedy in new if remedy.setting != (opener.setting or opener.key)]
-    return explored
+    unsuited = {remedy.key for _before, remedy in explored if not suits_shape(candidates.document, remedy)}
+    return [(before, remedy) for before, remedy in explored if unsuited.isdisjoint((*before, remedy.key))]
 
 
 def _is_offered(candidates: Candidates, site: Site, before: Candidate, remedy: BalancerRemedy, offers: Offers) -> bool:

@@ -14,15 +14,17 @@ from simulator.scenarios.content import ScheduledAction
 from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.experiment.cell import is_stable
-from simulator.studies.fix.balancer.checks import BRIEF, is_check, plan_checks
+from simulator.studies.fix.balancer.checks import BRIEF, OF_HTTP, is_check, plan_checks
 from simulator.studies.fix.balancer.plan import Details, build_scenario
+from simulator.studies.fix.balancer.shapes import adds_servers_only_for_load, is_lone_server
 from simulator.studies.fix.balancer.withholding import find_health_path
 from simulator.studies.fix.tasks import Measured, Phase, Role, SetupOf, SetupTest
 from simulator.studies.stress.balancer import pilots
 from simulator.studies.stress.balancer.cells import Runner, judge_cell
-from simulator.studies.stress.balancer.faults import SPIKE, list_suite
+from simulator.studies.stress.balancer.faults import SERVER_FAULTS, SPIKE, list_suite
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CellScenario
+from simulator.studies.stress.balancer.shape import is_tcp
 from simulator.studies.stress.request import read_request
 from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest, list_given_actions, select_tests
 from simulator.systems.load_balancer.comparison import service_time_ms
@@ -66,18 +68,20 @@ def build_setup(document: ScenarioDocument, details: Details, pilot: pilots.Setu
     others = [test for test in select_tests(list_suite(document, config), read_request({})) if test["key"] not in taken]
     scale = _measure_scale(document, details, pilot, [*goals, *others], inputs)
     spike = next((test["params"]["factor"] for test in (*goals, *others) if test["key"] == SPIKE), 1)
-    checks = [check for check in plan_checks(config, scale, pilot["load"], spike, stress["fault_s"]) if check["key"] not in taken]
+    skipped = {*taken, *(OF_HTTP if is_tcp(document) else ())}
+    checks = [check for check in plan_checks(config, scale, pilot["load"], spike, stress["fault_s"]) if check["key"] not in skipped]
     cut_off = sum(_count_cut_off(inputs[key], config.retries.try_timeout_ms) for key in document.recordings())
     return BalancerSetup(
         menu=[],
         tests=[
-            *(SetupTest(key=test["key"], role=_choose_role(test)) for test in goals),
-            *(SetupTest(key=test["key"], role="check", suite_role=_choose_role(test)) for test in others),
+            *(_describe_suite_test(document, test) for test in goals),
+            *(_describe_suite_test(document, test) | {"role": "check", "suite_role": _choose_role(test)} for test in others),
             *(SetupTest(key=test["key"], role="check") for test in checks),
         ],
         objective=stress["objective"],
         load=pilot["load"] if config.scaling.maximum is None else 0.0,
         adds_by_hand=document.proxy is not None,
+        adds_only_for_load=adds_servers_only_for_load(document),
         details=SetupDetails(pilot=pilot, tests=[*goals, *others, *checks], scale=asdict(scale), permissions=[], cut_off=cut_off),
     )
 
@@ -136,6 +140,11 @@ def _adopt(document: ScenarioDocument, scenario: CellScenario) -> ScenarioDocume
     actions = [ScheduledAction.model_validate(action) for action in scenario["actions"]]
     timed = document.model_copy(update={"duration_s": scenario["duration_s"], "warm_up_s": scenario["warm_up_s"], "actions": actions})
     return timed if scenario["config"] == document.config else configured(timed, scenario["config"])
+
+
+def _describe_suite_test(document: ScenarioDocument, test: PlannedTest) -> SetupTest:
+    described = SetupTest(key=test["key"], role=_choose_role(test))
+    return described | {"needs_server": True} if is_lone_server(document) and test["key"] in SERVER_FAULTS else described
 
 
 def _choose_role(test: PlannedTest) -> Role:

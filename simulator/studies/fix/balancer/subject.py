@@ -14,6 +14,7 @@ from simulator.studies.fix.request import read_request
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts
 from simulator.studies.stress.balancer.cells import Runner
+from simulator.studies.stress.balancer.faults import choose_late_ms
 from simulator.studies.stress.balancer.pilots import run_setup
 from simulator.studies.stress.balancer.timing import STEPS
 from simulator.studies.stress.suite import read_actions
@@ -50,10 +51,11 @@ def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup
         return Performed(None, 0, 0)
     # The record of the file is large, and does not affect a run.
     changed = with_options(document.model_copy(update={"proxy": None}), applied.config.model_dump(mode="json"))
-    runner = Runner(details["stress"]["late_ms"], inputs, beat, STEPS if task.phase == "confirm" else FEW_STEPS)
-    seeds = plan["seeds"][task.phase]
-    measured = [measure_test(changed, details, setup, task.phase, test, seeds, runner) for test in task.tests]
-    return Performed(measured, runner.events, runner.requests)
+    seeds, steps = plan["seeds"][task.phase], STEPS if task.phase == "confirm" else FEW_STEPS
+    tests, late_ms = setup["details"]["tests"], details["stress"]["late_ms"]
+    runners = {test: Runner(choose_late_ms(tests[test], late_ms), inputs, beat, steps) for test in task.tests}
+    measured = [measure_test(changed, details, setup, task.phase, test, seeds, runners[test]) for test in task.tests]
+    return Performed(measured, sum(runner.events for runner in runners.values()), sum(runner.requests for runner in runners.values()))
 
 
 def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> CandidateTexts:

@@ -12,6 +12,7 @@ from simulator.studies.fix.balancer.candidates import Applied
 from simulator.studies.fix.balancer.checks import BROKEN_BURST, BROKEN_URL, CHECKS, is_check
 from simulator.studies.fix.balancer.plan import BalancerPlan
 from simulator.studies.fix.balancer.runs import BalancerSetup, SetupDetails, read_scale
+from simulator.studies.fix.balancer.shapes import is_lone_server
 from simulator.studies.fix.balancer.withholding import CONNECTION_LIMITS
 from simulator.studies.fix.request import read_request
 from simulator.studies.fix.verdict.model import Change, Choice, DiffLine
@@ -24,6 +25,7 @@ from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer import conditions
 from simulator.studies.stress.verdict.balancer.grid import Grid
 from simulator.studies.stress.verdict.balancer.names import SERVERS, describe_tests
+from simulator.studies.stress.verdict.balancer.one_server import explain_weakness, name_weakness
 from simulator.studies.stress.verdict.balancer.verdict import IGNORED_WEIGHTS
 from simulator.studies.stress.verdict.log_gaps import describe_gap
 from simulator.studies.stress.verdict.measures import describe_slo
@@ -31,6 +33,7 @@ from simulator.studies.stress.verdict.model import StressTest
 from simulator.studies.stress.verdict.tables import describe_test
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import KINDS, Scale
+from simulator.systems.load_balancer.remedies.restarts import WAITS_MS
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 from simulator.systems.load_balancer.remedies.routing import has_affinity
 
@@ -80,6 +83,8 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
         grid.product_name,
         tuple(_list_doubts(grid.config, own, of_inputs)),
         tuple(restored(stored) for stored in own.get("withheld", ()) if isinstance(stored, dict)),
+        weakness=name_weakness(document) if is_lone_server(document) else "",
+        advice=explain_weakness(document) if is_lone_server(document) else "",
     )
 
 
@@ -170,6 +175,8 @@ def _warn_of_side_effects(applied: Applied) -> Iterator[str]:
     config, keys = applied.config, {remedy.key for remedy in applied.remedies}
     if has_affinity(config) and config.retries.target != "same" and keys & {"retry_statuses", "retry_timeouts", "retry_elsewhere"}:
         yield Phrase(N_("A retry can move a client to another server although its own is up. Its session may be missing there."))
+    if "address_hash" in keys:
+        yield Phrase(N_("Most clients move to another server once, when you apply this. Sessions that only their server has are lost."))
     if keys.intersection(CONNECTION_LIMITS):
         template = N_("The limit assumes a concurrency of {count} per server. If yours can process more at once, it lowers their capacity.")
         yield Phrase(template, count=_list_workers(applied.config))
@@ -191,7 +198,9 @@ def _list_costs(original: Config, applied: Applied) -> Iterator[str]:
 
 def _list_assumptions(document: ScenarioDocument, setup: BalancerSetup, applied: Applied) -> Iterator[str]:
     config, kinds, keys = applied.config, {remedy.kind for remedy in applied.remedies}, {remedy.key for remedy in applied.remedies}
-    if config.retries.idempotent_only and ((config.retries.retries and kinds & {"retries", "timeouts"}) or "hedging" in keys):
+    if keys.intersection(WAITS_MS):
+        yield Phrase(N_("The server refuses connections while it restarts, and is back within that time."))
+    elif config.retries.idempotent_only and ((config.retries.retries and kinds & {"retries", "timeouts"}) or "hedging" in keys):
         yield _describe_repeats(document, config, read_scale(setup))
     if config.retries.try_timeout_ms and keys & {"attempt_timeout", "generous_timeout"}:
         logged = N_("No request needs more than {timeout}: the slowest endpoint in your log takes up to {time}.")

@@ -16,7 +16,6 @@ HAS_STREAMS = N_(
     "Connection limits and shorter response timeouts: your files show WebSockets or streams. Give those an upstream of their own."
 )
 UNKNOWN_METHODS = N_("More retries: your log has no HTTP methods, so it is unknown which requests can be repeated. Add the method to it.")
-ONLY_SERVER = N_("Health checks and ejection: with one server, they can only take the whole site down. Add a second server first.")
 RATE_LIMIT = N_("A higher rate limit: it would also let more unwanted traffic through. Raise it yourself if the tested peak is real.")
 
 
@@ -25,18 +24,15 @@ class Site(NamedTuple):
 
     has_streams: bool = False
     lacks_methods: bool = False
-    has_one_server: bool = False
     has_file: bool = False
 
 
 def examine_site(document: ScenarioDocument, logs: Collection[Recording]) -> Site:
     """logs: the scenario's recordings."""
-    origin, config = document.proxy, get_balancer(document)
-    servers = sum(group.count for group in config.servers if not group.disabled)
+    origin = document.proxy
     return Site(
         has_streams=any(log.upgrades or log.event_streams for log in logs) or bool(origin and origin.reports("upgrades")),
         lacks_methods=not all(log.knows_methods for log in logs),
-        has_one_server=origin is not None and servers == 1,
         has_file=origin is not None,
     )
 
@@ -56,6 +52,4 @@ def explain_withholding(site: Site, remedy: BalancerRemedy) -> str:
         return HAS_STREAMS
     if site.lacks_methods and remedy.key in REPEATS:
         return UNKNOWN_METHODS
-    if site.has_one_server and remedy.kind in ("health_checks", "ejection") and remedy.key != "no_ejection":
-        return ONLY_SERVER
     return RATE_LIMIT if site.has_file and remedy.key == "rate_limit" else ""

@@ -96,7 +96,9 @@ class _Search:
             self._find_settings(FEW_ROUNDS)
             return
         settings = self._find_settings(ROUNDS)
-        if not self._passes_all(self._cheapest):
+        passed = evidence.list_passed("confirm", self._cheapest)
+        failed = [test for test in evidence.goals if test not in passed]
+        if any(evidence.is_first(test) or not evidence.setup.get("adds_only_for_load") for test in failed):
             self._find_servers(settings, FEW_ROUNDS)
 
     def _find_settings(self, rounds: int) -> Candidate:

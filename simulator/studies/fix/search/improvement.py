@@ -43,7 +43,8 @@ def improve(evidence: Evidence, menu: Menu, start: Candidate, rounds: int, final
 def _choose_tests(evidence: Evidence, centre: Candidate, harmed: Sequence[int]) -> list[int]:
     evidence.require("search", [centre], evidence.tests)
     losses = {test: measure_test(evidence, "search", centre, test) for test in evidence.tests}
-    bad = sorted((test for test in evidence.tests if losses[test] > NOTICEABLE), key=lambda test: -losses[test])
+    curable = [test for test in evidence.tests if not evidence.setup["tests"][test].get("needs_server")]
+    bad = sorted((test for test in curable if losses[test] > NOTICEABLE), key=lambda test: -losses[test])
     return sorted({*bad[:SCREENED_TESTS], *harmed}) if bad else []
 
 

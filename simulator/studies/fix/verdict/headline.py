@@ -54,13 +54,16 @@ def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: E
         return [Phrase(N_("your setup passes every test, so there is nothing to fix"))]
     load = sheet.evidence.setup["load"]
     overload = Phrase(N_("the load reaches {load} of the capacity"), load=percent(load, 0)) if load >= 1 else None
+    is_solved = any(len(sheet.list_passed(fix)) == total for fix in fixes)
+    obstacle = overload or (now if is_solved else sheet.texts.weakness or now)
     if not fixes:
-        missing = N_("no fix was found that makes nothing worse") if alternative else N_("no fix was found")
-        return [Phrase(BOTH, first=Phrase(missing), second=overload or now)]
+        nothing = N_("no setting helps") if sheet.texts.weakness else N_("no fix was found")
+        missing = N_("no fix was found that makes nothing worse") if alternative else nothing
+        return [Phrase(BOTH, first=Phrase(missing), second=obstacle)]
     settings = _claim_settings(sheet, own, by_key[SETTINGS]) if SETTINGS in by_key else None
     if SERVERS not in by_key:
         assert settings is not None
-        return [Phrase(BOTH, first=settings, second=overload or now), settings]
+        return [Phrase(BOTH, first=settings, second=obstacle), settings]
     servers = _claim_servers(sheet, by_key[SERVERS])
     no_settings = N_("no harmless setting is enough") if alternative else N_("no setting is enough")
     firsts = [overload, settings, Phrase(N_("settings help") if settings else no_settings)]

@@ -148,6 +148,12 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
     )
     doubts = verdict.list_doubts(sheet, own, fixes)
     reach = verdict.write_caveat(sheet, own, fixes, result.seeds)
-    caveat = joined(*doubts, reach, verdict.introduce_alternative(sheet, alternative), verdict.name_restrictions(result))
+    caveat = joined(
+        *doubts,
+        "" if is_solved else texts.advice,
+        reach,
+        verdict.introduce_alternative(sheet, alternative),
+        verdict.name_restrictions(result),
+    )
     withheld = () if passed else texts.withheld
     return replace(result, headline=report.headline, caveat=caveat, withheld=withheld, report=report, passed=passed, is_solved=is_solved)

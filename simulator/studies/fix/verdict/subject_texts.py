@@ -18,6 +18,7 @@ class SetupTexts:
     refusal: a sentence on why there can be no verdict, such as a log that the model does not reproduce. Nothing is searched then.
     doubts: sentences on inputs that may not belong together, which stand beside the headline. withheld: as in a FixResult.
     gap: what the log lacks, if so. It replaces the whole result, except for the warnings.
+    weakness: a clause on what no setting can change, such as a single point of failure. advice: sentences on what would.
     """
 
     tests: tuple[StressTest, ...]
@@ -32,6 +33,8 @@ class SetupTexts:
     doubts: tuple[str, ...] = ()
     withheld: tuple[str, ...] = ()
     gap: GapTexts | None = None
+    weakness: str = ""
+    advice: str = ""
 
 
 @dataclass(frozen=True, slots=True)

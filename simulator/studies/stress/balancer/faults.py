@@ -6,9 +6,11 @@ from math import ceil
 from typing import NamedTuple
 
 from simulator.engine.action import Action
+from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.studies.stress.suite import NO_FAULT, OWN, Parameter, SuiteTest
+from simulator.studies.stress.balancer.shape import has_one_server, is_tcp
+from simulator.studies.stress.suite import NO_FAULT, OWN, Parameter, PlannedTest, SuiteTest
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST, Config
 
 DEPLOY, SPIKE = "deploy", "spike"
@@ -64,6 +66,11 @@ DEPLOY_BATCHES, MAX_DEPLOYED = 10, 300
 """A deploy restarts a tenth of the servers at a time. A scenario's limit of 1,000 actions bounds their number."""
 SPIKE_SHARE = 1 / 3
 """Of the time that other faults last."""
+RESTART = Parameter("restart_s", N_("Restart time"), 3, 0.1, 600, "s")
+RESTART_REASON = N_("The only server restarts several times. A proxy can at best make requests wait, so only errors count.")
+RESTART_SHARE, MAX_RESTARTS = 0.1, 60
+"""The only server is down for this share of the time that other faults last."""
+NEVER_LATE_MS = 86_400_000
 
 
 class Window(NamedTuple):
@@ -85,7 +92,17 @@ def list_suite(document: ScenarioDocument, config: Config) -> list[SuiteTest]:
             return replace(param, value=max(1, min(param.most, count // SERVERS_PER_VICTIM)), most=min(param.most, count))
         return param
 
-    return [replace(test, params=tuple(map(scale, test.params))) for test in SUITE if not skipped.get(test.key)]
+    return [_adapt(replace(test, params=tuple(map(scale, test.params))), document) for test in SUITE if not skipped.get(test.key)]
+
+
+def is_restart(test: PlannedTest) -> bool:
+    """Whether it is the deploy of a pool with one server."""
+    return RESTART.key in test["params"]
+
+
+def choose_late_ms(test: PlannedTest, late_ms: float) -> float:
+    """When a request is late in this test. late_ms: the SLO's limit."""
+    return NEVER_LATE_MS if is_restart(test) else late_ms
 
 
 def list_deployed(config: Config) -> list[list[int]]:
@@ -99,7 +116,7 @@ def list_deployed(config: Config) -> list[list[int]]:
 def list_actions(key: str, params: Mapping[str, float], config: Config, victims: Sequence[int], window: Window) -> list[Action]:
     """The actions of a standard test. victims: servers, the one whose loss hurts most first."""
     if key == DEPLOY:
-        return _list_restarts(list_deployed(config), window, bool(params["drain"]))
+        return _list_deploy_actions(params, list_deployed(config), window)
     if key == SPIKE:
         until_ns = window.from_ns + round((window.until_ns - window.from_ns) * SPIKE_SHARE)
         return [Action(window.from_ns, "rate", "", {"factor": params["factor"]}), Action(until_ns, "rate", "", {"factor": 1})]
@@ -114,16 +131,36 @@ def list_actions(key: str, params: Mapping[str, float], config: Config, victims:
     ]
 
 
-def _list_restarts(batches: Sequence[Sequence[int]], window: Window, drains: bool) -> list[Action]:
-    """Each batch has an equal part of the window: a third before it stops, a third down, and a third to rejoin.
+def _adapt(test: SuiteTest, document: ScenarioDocument) -> SuiteTest:
+    """To the shape of the pool."""
+    if test.key == "errors" and is_tcp(document):
+        return replace(test, is_default=False)
+    if test.key == DEPLOY and has_one_server(document):
+        return replace(test, reason=RESTART_REASON, params=(*test.params, RESTART))
+    return test
+
+
+def _list_deploy_actions(params: Mapping[str, float], batches: list[list[int]], window: Window) -> list[Action]:
+    """Restarts of a given length are repeated, so that their share of a run does not depend on its duration."""
+    if RESTART.key not in params:
+        return _list_restarts(batches, window, bool(params["drain"]))
+    fault_s, restart_s = (window.until_ns - window.from_ns) / S, params[RESTART.key]
+    rounds = round(RESTART_SHARE * fault_s / restart_s)
+    repeats = max(1, min(rounds, MAX_RESTARTS // sum(map(len, batches))))
+    return _list_restarts(batches * repeats, window, bool(params["drain"]), ns_from_s(restart_s))
+
+
+def _list_restarts(batches: Sequence[Sequence[int]], window: Window, drains: bool, down_ns: int | None = None) -> list[Action]:
+    """Each batch has an equal part of the window, in which it stops after a third. It is down for `down_ns`, by default another third.
 
     A crash ends a drain, after which the balancer would use the server again. So a drained server stops only when it restarts.
     """
     third_ns = (window.until_ns - window.from_ns) // (3 * len(batches))
-    steps = [(0, "drain"), (2, "crash"), (2, "restart")] if drains else [(1, "crash"), (2, "restart")]
+    up_ns = third_ns + min(down_ns or third_ns, 2 * third_ns)
+    stop = [(0 if down_ns is None else third_ns, "drain"), (up_ns, "crash")] if drains else [(third_ns, "crash")]
     return [
-        Action(window.from_ns + (3 * index + step) * third_ns, kind, f"server-{server}", {})
+        Action(window.from_ns + 3 * index * third_ns + after_ns, kind, f"server-{server}", {})
         for index, batch in enumerate(batches)
-        for step, kind in steps
+        for after_ns, kind in (*stop, (up_ns, "restart"))
         for server in batch
     ]

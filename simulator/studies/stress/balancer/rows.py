@@ -11,6 +11,7 @@ from simulator.parts.balancing import strategies as registry
 from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.stress.balancer.options import get_balancer
+from simulator.studies.stress.balancer.shape import has_one_server
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import OWN
 from simulator.systems.load_balancer.comparison import BASELINE_FAMILY
@@ -88,6 +89,8 @@ def list_rows(document: ScenarioDocument, request: StressRequest, product: str) 
     _check_names(request)
     own = get_strategy(document)
     rows = [PlannedRow(key=OWN, kind=str(own["name"]), strategy=own, directive="", availability="offered", is_folded=False)]
+    if has_one_server(document):  # every strategy would choose it
+        return rows
     taken: set[str] = set()
     for row in _list_candidates(document, request, product):
         if row["key"] in taken or (whole := _complete(document, row["strategy"])) is None:

@@ -165,6 +165,10 @@ def _list_timeouts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
                 needs="short_timeouts" if scale.is_site and not is_longer else None,  # a log need not show the rare export
                 option="retries.try_timeout_ms",
             )
+    total_ms = round_up(SLOWER * scale.slowest_ms)
+    if scale.product == "envoy" and total_ms > (config.timeout_ms or inf):  # elsewhere it is the client's
+        title, values = N_("Route timeout of {time}"), name_time(total_ms)
+        yield BalancerRemedy("total_timeout", title, {"timeout_ms": total_ms}, values, kind="timeouts", option="timeout_ms")
     closing_s = min((group.keep_alive_s for group in config.servers if group.keep_alive_s), default=inf)
     if config.reuses_connections() and (config.keep_alive.idle_timeout_s or inf) >= closing_s:
         idle_s, title = round_up(closing_s / 2), N_("Close idle connections after {time}, before the servers do")

@@ -53,6 +53,11 @@ def has_affinity(config: Config) -> bool:
     return bool(named(config.strategy.name).family == AFFINITY_FAMILY)
 
 
+def hashes_networks(config: Config) -> bool:
+    """Whether it has NGINX's ip_hash and a log, whose clients may share a few networks, as behind a CDN or in an office."""
+    return getattr(config.strategy, "method", "") == "ip" and config.recorded_sources
+
+
 def find_permission(config: Config) -> Permission | None:
     """That of a remedy which moves clients to other servers."""
     return "no_affinity" if has_affinity(config) else None
@@ -84,6 +89,9 @@ def _list_affinities(config: Config) -> Iterator[BalancerRemedy]:
     if getattr(config.strategy, "first", "least_connections") != "least_connections":
         title, change = N_("Place new sessions by least connections"), {"strategy": {"first": "least_connections"}}
         yield BalancerRemedy("sticky_least_connections", title, change, kind="strategy", setting="strategy", option="strategy.first")
+    if hashes_networks(config):
+        title, ring = N_("Hash the whole client address instead of its /24 network"), {"name": "nginx_hash", "method": "consistent"}
+        yield BalancerRemedy("address_hash", title, {"strategy": ring}, kind="strategy", setting="strategy", option="strategy.method")
     if not config.server_cache.on or config.strategy.name == "sticky_cookie":
         return
     if config.strategy.name != "ring_hash":

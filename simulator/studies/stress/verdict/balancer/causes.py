@@ -8,7 +8,7 @@ from simulator.parts.outcomes import DECLARED
 from simulator.reports.sentences import joined
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
-from simulator.studies.stress.balancer.faults import DEPLOY, SPIKE, list_deployed
+from simulator.studies.stress.balancer.faults import DEPLOY, SPIKE, is_restart, list_deployed
 from simulator.studies.stress.balancer.server_fault import ServerFault
 from simulator.studies.stress.suite import NO_FAULT, PlannedTest
 from simulator.studies.stress.verdict.balancer.grid import Grid, Judged
@@ -51,6 +51,8 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
         return Cause(
             Phrase(N_("no request finished")), Phrase(N_("The SLO cannot be evaluated. Raise the load or the fault's duration.")), "queued"
         )
+    if is_restart(planned):
+        return _explain_restart(cell)
     if planned["key"] != NO_FAULT and calm and not (calm.passes or cell.passes) and calm.share > cell.share / 2:
         detail = Phrase(N_("Without any fault, {share} of the requests already fail or are late."), share=format_share(calm.share))
         cause = Cause(Phrase(N_("it misses the SLO even without this fault")), detail, _choose_series(cell))
@@ -64,6 +66,13 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
     else:
         cause = _explain_load(grid, cell, planned, grid.is_unsolved(test))
     return cause._replace(detail=joined(cause.detail, _count_harm(cell), _name_other_limit(cell)))
+
+
+def _explain_restart(cell: Judged) -> Cause:
+    """Late requests were not counted."""
+    title = N_("few requests fail as the server restarts") if cell.passes else N_("requests fail as the server restarts")
+    detail = _count_harm(cell) if cell.result["failures"] else Phrase(N_("No request failed."))
+    return Cause(Phrase(title), joined(detail, _name_other_limit(cell)), "failed")
 
 
 def _explain_aftermath(grid: Grid, row: int, test: int) -> Cause | None:
@@ -89,6 +98,8 @@ def _explain_server_fault(grid: Grid, cell: Judged, fault: ServerFault) -> Cause
         "share": format_share(traffic.during),
         "usual": format_share(traffic.before),
     }
+    if grid.has_one_server and not cell.passes:
+        return Cause(Phrase(N_("no other server can take over")), "", _choose_series(cell))
     if not traffic.before and not traffic.during:
         return Cause(Phrase(N_("{victim} gets no traffic anyway"), **values), "", "watched")
     if 2 * cell.result["failures"].get("overflow", 0) > sum(cell.result["harmed"]) and 2 * late["watched"] > late["total"]:

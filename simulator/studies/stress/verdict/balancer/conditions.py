@@ -53,7 +53,7 @@ def list_assumptions(grid: Grid) -> Iterator[str]:
 def list_setup_assumptions(grid: Grid) -> Iterator[str]:
     """Those that need no cells."""
     details, config = grid.details, grid.config
-    if grid.setup.get("guesses_strategy"):
+    if grid.setup.get("guesses_strategy") and not grid.has_one_server:
         yield Phrase(N_("{strategy} as your strategy, which the log does not state"), strategy=mention_row(grid, OWN_ROW))
     if details["has_default_slo"]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
@@ -63,7 +63,7 @@ def list_setup_assumptions(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("{factor}× the example traffic, because the pool is small"), factor=number(details["example_scale"]))
     yield from _list_implicit_settings(grid)
     chosen = [name_victims(grid, test) for test in grid.tests if details["tests"][test]["key"] in SERVER_FAULTS]
-    if victims := max(chosen, key=len, default=""):
+    if not grid.has_one_server and (victims := max(chosen, key=len, default="")):
         yield Phrase(N_("faults on {victims}, whose loss hurts your setup most"), victims=victims)
     if grid.setup["log"]:
         yield Phrase(N_("traffic resampled from the log, or its busiest hour"))
@@ -88,7 +88,8 @@ def list_warnings(grid: Grid) -> Iterator[str]:
     details = grid.details
     yield from list_setup_warnings(grid)
     offered = {row["directive"] for row in details["rows"]}
-    if missing := [directive for directive, _strategy in OFFERS.get(details["product"], {}).values() if directive not in offered]:
+    missing = [directive for directive, _strategy in OFFERS.get(details["product"], {}).values() if directive not in offered]
+    if missing and not grid.has_one_server:
         yield Phrase(N_("Left out, because they conflict with your setup: {directives}."), directives=", ".join(missing))
     if any(cell.result["has_skipped"] for cell in grid.cells.values()):
         yield Phrase(N_("In some runs, an action was skipped because it did not apply at its time."))

@@ -18,6 +18,7 @@ from simulator.studies.stress.balancer.pilots import BUSY_LOAD, LIGHT_LOAD, Bett
 from simulator.studies.stress.balancer.plan import Details
 from simulator.studies.stress.balancer.rows import RARE, is_baseline, keeps_affinity
 from simulator.studies.stress.balancer.server_fault import ServerFault, find_server_fault
+from simulator.studies.stress.balancer.shape import has_one_server
 from simulator.studies.stress.suite import NO_FAULT
 from simulator.studies.stress.tasks import SETUP, Results, Task
 
@@ -108,6 +109,11 @@ class Grid:
     def product_name(self) -> str:
         """That of the user's proxy; empty if it is not known."""
         return PRODUCT_NAMES.get(self.details["product"], "")
+
+    @cached_property
+    def has_one_server(self) -> bool:
+        """Whether there is nothing to balance. An earlier release compared strategies all the same."""
+        return has_one_server(self.document) and len(self.rows) == 1
 
     @cached_property
     def objective(self) -> Objective:
@@ -206,7 +212,7 @@ class Grid:
     @cached_property
     def other_loads(self) -> list[float]:
         """The loads to try because this one may be too heavy for any strategy, or too light to tell them apart."""
-        load, has_choice = self.setup["load"], sum(group.count for group in self.config.servers) > 1
+        load, has_choice = self.setup["load"], sum(group.count for group in self.config.servers) > 1 and not self.has_one_server
         if self.is_heavy:
             return list_loads(self.config, self.setup, is_higher=False)
         all_cope = all(cell.passes for cell in map(self.find_calm, self.candidates) if cell)

@@ -5,7 +5,16 @@ from simulator.parts.balancing.strategies import strategies
 from simulator.reports.sentences import clause_of, counted
 from simulator.reports.units import duration, number, percent
 from simulator.scenarios.mistake import Phrase
-from simulator.studies.stress.balancer.faults import DEPLOY, SERVER_FAULTS, SPIKE, SPIKE_SHARE, list_deployed, list_suite
+from simulator.studies.stress.balancer.faults import (
+    DEPLOY,
+    RESTART,
+    SERVER_FAULTS,
+    SPIKE,
+    SPIKE_SHARE,
+    is_restart,
+    list_deployed,
+    list_suite,
+)
 from simulator.studies.stress.balancer.pilots import has_peaks
 from simulator.studies.stress.balancer.rows import STICKY, is_baseline, is_custom
 from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest
@@ -21,6 +30,8 @@ ACTIONS = (N_("{count} action"), N_("{count} actions"))
 
 def name_row(grid: Grid, row: int) -> Phrase:
     """Its title. A custom strategy's title is not a template."""
+    if grid.has_one_server:
+        return Phrase(N_("One server"))
     planned = grid.details["rows"][row]
     is_variant = row != OWN_ROW and planned["kind"] == grid.details["rows"][OWN_ROW]["kind"]  # such as a proxy's weighted round robin
     strategy = strategies().get(str(planned["strategy"]["name"]) if is_variant else planned["kind"])
@@ -83,6 +94,8 @@ def _describe_size(grid: Grid, test: PlannedTest) -> str:
         return counted(len(grid.document.actions), ACTIONS)
     if key == SPIKE:
         return Phrase(N_("{factor}×, {time}"), factor=number(params["factor"]), time=duration(1000 * grid.details["fault_s"] * SPIKE_SHARE))
+    if is_restart(test):
+        return Phrase(N_("{time} restarts, errors only"), time=duration(1000 * params[RESTART.key]))
     if key == DEPLOY:
         size = len(list_deployed(grid.config)[0])
         pace = Phrase(N_("one by one")) if size == 1 else Phrase(N_("{count} at a time"), count=number(size))

@@ -13,6 +13,7 @@ from simulator.studies.stress.balancer.pilots import BUSY_LOAD
 from simulator.studies.stress.balancer.rows import misses_cookie, misses_weights
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.balancer.names import format_load, mention_row
+from simulator.studies.stress.verdict.balancer.one_server import explain_weakness, name_weakness
 from simulator.studies.stress.verdict.balancer.traffic import find_shortfall, find_spared_share, name_victims
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, format_share
 from simulator.studies.stress.verdict.model import Offer, StressRow, StressTest
@@ -33,7 +34,10 @@ def list_claims(grid: Grid) -> list[str]:
     if grid.setup.get("guesses_strategy"):
         name = Phrase(N_("{strategy} (guessed)"), strategy=name)
     values = {"own": name, "passed": number(own), "all": number(total), "load": format_load(grid.setup["load"])}
-    if grid.is_heavy and not grid.list_passed(best):
+    if grid.has_one_server:
+        values["weakness"] = name_weakness(grid.document)
+        templates = [N_("{weakness}; it passes {passed} of {all} tests"), "{weakness}"]
+    elif grid.is_heavy and not grid.list_passed(best):
         templates = [N_("at {load} load, no available strategy meets the SLO even without a fault")]
     elif grid.leader != OWN_ROW:
         values |= {"leader": mention_row(grid, grid.leader), "most": number(len(grid.list_passed(grid.leader)))}
@@ -56,6 +60,9 @@ def list_claims(grid: Grid) -> list[str]:
 
 def write_caveat(grid: Grid, tests: Sequence[StressTest]) -> str:
     """What must be known before acting on the headline. A loss of affinity is never left out."""
+    if grid.has_one_server:
+        overload = Phrase(N_("At {load} load, it misses the SLO even without a fault."), load=format_load(grid.setup["load"]))
+        return joined(explain_weakness(grid.document), overload if grid.is_heavy else "")
     doubt = _describe_cookie(grid)
     if grid.is_heavy:
         return joined(doubt, _describe_heavy_load(grid), _describe_affinity(grid))

@@ -1,0 +1,65 @@
+"""The remedies that suit a real pool with one server, or a TCP pool. Any other would be a risk without a gain that can be shown."""
+
+from simulator.engine.remedy import SERVERS
+from simulator.engine.words import N_
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase
+from simulator.studies.stress.balancer.options import get_balancer
+from simulator.studies.stress.balancer.shape import has_one_server, is_tcp
+from simulator.systems.load_balancer.remedies.base import BalancerRemedy
+from simulator.systems.load_balancer.remedies.restarts import WAITS_MS
+from simulator.systems.load_balancer.remedies.routing import has_affinity
+
+OF_ONE_SERVER = (*WAITS_MS, "connect_timeout", "one_retry", "retry_elsewhere", "no_retries", "no_ejection", "idle_timeout")
+RESPONSE_TIMEOUTS = ("attempt_timeout", "generous_timeout", "total_timeout")
+OF_TCP = (*WAITS_MS, "connect_timeout")
+MOVING_CONNECTIONS = ("least_connections", "zone", "one_retry", "two_retries", "retry_elsewhere")
+
+ONLY_SERVER = N_("Health checks and ejection: with one server, they can only take the whole site down. Add a second server first.")
+NO_WAITING = N_("Waiting for a restart: NGINX has no setting for it, and neither have the TCP proxies of Envoy and Traefik.")
+TCP = N_(
+    "Health checks, limits and idle timeouts of a TCP pool: they depend on its protocol. "
+    "MySQL, for example, blocks a proxy whose checks only connect."
+)
+PRIMARY = N_("Another strategy, or retries on another server: this pool seems to keep its connections on one server, as for a primary.")
+
+
+def is_lone_server(document: ScenarioDocument) -> bool:
+    """Whether a proxy's file lists one server. In a scenario, the user may be designing a pool, so every remedy is tried."""
+    return document.proxy is not None and has_one_server(document)
+
+
+def adds_servers_only_for_load(document: ScenarioDocument) -> bool:
+    """A second instance of an application, or another database server, takes more than a line in the proxy's file."""
+    return is_lone_server(document) or is_tcp(document)
+
+
+def suits_shape(document: ScenarioDocument, remedy: BalancerRemedy) -> bool:
+    """Whether the search may consider it."""
+    if remedy.kind == SERVERS:
+        return True
+    if is_tcp(document):
+        return remedy.key in OF_TCP or (remedy.key in MOVING_CONNECTIONS and not _has_primary(document))
+    if is_lone_server(document):
+        return remedy.key in (*OF_ONE_SERVER, *RESPONSE_TIMEOUTS) or remedy.kind in ("limits", "shedding")
+    return True
+
+
+def explain_shape(document: ScenarioDocument) -> list[Phrase]:
+    """A sentence for each reason to leave remedies out."""
+    is_lone, product = is_lone_server(document), document.proxy.product if document.proxy else ""
+    cannot_wait = product == "nginx" or (is_tcp(document) and product != "haproxy")
+    reasons = {
+        NO_WAITING: is_lone and cannot_wait,
+        ONLY_SERVER: is_lone,
+        TCP: is_tcp(document) and not is_lone,
+        PRIMARY: is_tcp(document) and not is_lone and _has_primary(document),
+    }
+    return [Phrase(sentence) for sentence, applies in reasons.items() if applies]
+
+
+def _has_primary(document: ScenarioDocument) -> bool:
+    """Whether a connection on another server could write to a second replica. The simulation has no roles."""
+    config = get_balancer(document)
+    selects_role = document.proxy is not None and document.proxy.reports("role_check")
+    return config.strategy.name == "first" or has_affinity(config) or selects_role

@@ -1,0 +1,25 @@
+"""The shapes of a pool that need other tests, rows or remedies: a single server, and TCP instead of HTTP."""
+
+from simulator.scenarios.document import ScenarioDocument
+from simulator.studies.stress.balancer.options import get_balancer
+
+UNCOUNTED = ("host_name", "variable_address", "discovered", "template")
+"""The findings of an import which say that the file does not show how many servers there are."""
+
+
+def has_one_server(document: ScenarioDocument) -> bool:
+    """Whether the balancer never has a choice. A backup is a second server, and so is one that the run can add."""
+    config = get_balancer(document)
+    can_grow = config.scaling.maximum is not None or any(action.kind == "add_server" for action in document.actions)
+    return sum(group.count for group in config.servers if not group.disabled) == 1 and not can_grow
+
+
+def is_single_point_of_failure(document: ScenarioDocument) -> bool:
+    """Whether it is known to have one server. A host name may stand for several, as that of a Kubernetes Service does."""
+    origin = document.proxy
+    return has_one_server(document) and not (origin and any(map(origin.reports, UNCOUNTED)))
+
+
+def is_tcp(document: ScenarioDocument) -> bool:
+    """Whether the user's proxy forwards connections, and so sees neither requests nor statuses."""
+    return document.proxy is not None and document.proxy.reports("per_connection")
