@@ -55,6 +55,16 @@ def is_proxy_config(file: BinaryIO, filename: str) -> bool:
     return kind != "traces" and not (kind == "kubernetes" and _WORKLOAD.search(head.text))
 
 
+def is_proxy_archive(file: BinaryIO) -> bool:
+    """Whether the file is an archive of a proxy's folder. Rewinds it."""
+    try:
+        return archives.is_archive(file) and bool(proxies.unpack_uploads([("", file)]))
+    except Mistake:
+        return False
+    finally:
+        file.seek(0)
+
+
 def supported_kind(file: BinaryIO, filename: str) -> Kind | None:
     """Like `kind_of_file`, but raises Mistake (415) for a known kind of file that no importer reads."""
     if archives.is_archive(file):

@@ -185,6 +185,8 @@ def read_proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
     if name == "-":
         return proxies.read(BytesIO(sys.stdin.buffer.read(proxies.MAX_BYTES + 1)), "stdin", upstream)
     path = Path(name)
+    if path.is_dir():
+        return proxies.read_files(proxies.read_folder(path.absolute()), upstream, path.absolute())
     with path.open("rb") as file, explain_failure(name, "proxy"):
         return proxies.read(BytesIO(file.read(proxies.MAX_BYTES + 1)), path.name, upstream, include_root=path.absolute().parent)
 

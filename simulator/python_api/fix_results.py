@@ -136,6 +136,8 @@ def locate_patched(inputs: Inputs) -> Path | None:
     name = inputs.setup_file if inputs.setup else inputs.scenario_file
     if name is None or name == "-":
         return None
+    if Path(name).is_dir():  # the patch names the files from there, as it would from a main file in it
+        return Path(name, "main")
     return Path(name).resolve() if Path(name).is_symlink() else Path(name)
 
 

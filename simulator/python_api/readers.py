@@ -110,7 +110,7 @@ class Log:
 
 
 def read_proxy_config(path: File, upstream: str | None = None) -> ProxyConfig:
-    """Read a configuration of NGINX, HAProxy, Envoy, Caddy or Traefik, or the output of `nginx -T`. `upstream` selects one of several."""
+    """Read a file or folder of NGINX, HAProxy, Envoy, Caddy or Traefik, or the output of `nginx -T`. `upstream` selects one of several."""
     require_type("upstream", upstream, str | None, "a string")
     with user_errors():
         return ProxyConfig(simulation_inputs.read_proxy_setup(file_name(path), upstream), file_name(path))

@@ -25,7 +25,7 @@ def add_inputs(parser: ArgumentParser) -> None:
     group.add_argument(
         "--proxy-config",
         metavar="FILE",
-        help="take the load balancer from an NGINX, HAProxy, Envoy, Caddy or Traefik configuration; - for standard input",
+        help="take the load balancer from an NGINX, HAProxy, Envoy, Caddy or Traefik file or folder; - for standard input",
     )
     group.add_argument("--upstream", metavar="NAME", help="the upstream, backend or cluster to simulate, if the file has several")
     group.add_argument("--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)")

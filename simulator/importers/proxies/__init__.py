@@ -4,6 +4,7 @@ setup.py has source.py read the file and recognise the product, which products.p
 parses the file, selects and redacts the directives of one upstream (selection.py, redaction.py), and derives options from those alone
 (derivation.py). scenario.py applies the options to a scenario, and report.py lists each directive as used, approximated or ignored.
 Envoy and Traefik share the tree of tree.py. NGINX and Caddy reach the disk only through included_files.py.
+folders.py finds the top-level files of a folder or an upload, which are then read and patched as one text (joined_files.py).
 
 In the other direction, changes.py turns different options into edits of the user's file (plan.py). It reads the result back and reports
 any remaining difference (comparison.py). For the search for a fix, read_back.py gives the options that such edits would result in,
@@ -13,23 +14,29 @@ A ProxySetup holds the user's own lines and addresses, so only its redacted `ori
 """
 
 from simulator.importers.proxies.changes import lines_to_change
+from simulator.importers.proxies.folders import read_folder, unpack_uploads
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.report import Report, report_of, report_text, warnings_of
 from simulator.importers.proxies.scenario import apply
-from simulator.importers.proxies.setup import ProxySetup, read, upstreams
-from simulator.importers.proxies.source import MAX_BYTES, product_of
+from simulator.importers.proxies.setup import ProxySetup, parse_files, read, read_files, upstreams
+from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_of
 
 __all__ = [
+    "MAIN",
     "MAX_BYTES",
     "PRODUCTS",
     "ProxySetup",
     "Report",
     "apply",
     "lines_to_change",
+    "parse_files",
     "product_of",
     "read",
+    "read_files",
+    "read_folder",
     "report_of",
     "report_text",
+    "unpack_uploads",
     "upstreams",
     "warnings_of",
 ]

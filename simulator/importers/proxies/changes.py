@@ -23,7 +23,7 @@ from simulator.importers.proxies.setup import ProxySetup
 from simulator.importers.proxies.source import place_of
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import PRODUCT_NAMES, ProductKey, ProxyOrigin
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES, Directive, ProductKey, ProxyOrigin
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignores_weights
 
@@ -115,9 +115,10 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     product, config = PRODUCTS[origin.product], config_of(wanted)
     setup = setup and setup.follow_origin(origin)
     origin = origin.model_copy(update={"directives": drop_outline(origin.directives)})  # only a patch covers the other routes
-    has_file = setup is not None and setup.product == origin.product and drop_outline(setup.selection.directives) == origin.directives
+    has_file = setup is not None and setup.product == origin.product and _list_located(setup) == origin.directives
     originals = setup.selection.originals if setup and has_file else list_examples(origin)
-    plan = Plan(origin.directives, originals[: len(origin.directives)], product.key)
+    originals = [own._replace(file=own.file or stored.file) for own, stored in zip(originals, origin.directives, strict=False)]
+    plan = Plan(origin.directives, originals, product.key)
     plan.learn(origin.report, setup.selection if setup and has_file else None)
     try:
         goal, in_file = make_goal(origin, config)
@@ -133,6 +134,10 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     notes = [*differences, *plan.notes, *note_requirement(origin, plan, goal)]
     notes += [*_reminders(plan, goal, has_file), *_pairing(origin, document, goal)]
     return Changes(origin.product, tuple(edits), tuple(dict.fromkeys(notes if notes or edits else [Phrase(NOTHING)])), not differences)
+
+
+def _list_located(setup: ProxySetup) -> list[Directive]:
+    return setup.selection.places.relocate(drop_outline(setup.selection.directives))
 
 
 def make_goal(origin: ProxyOrigin, wanted: Config, match: Matcher = fates) -> tuple[Goal, Config]:

@@ -36,7 +36,8 @@ def identifier(name: str, addresses: Iterable[str] = ()) -> str:
 def file_label(path: str, position: int) -> str:
     """The last two parts of an included file's path. Site files are often named after their domain, so such names become a number."""
     parts = PurePosixPath(path)
-    stem, suffix = parts.name.removesuffix(".conf"), ".conf" if parts.name.endswith(".conf") else ""
+    suffix = parts.suffix if parts.suffix in (".conf", ".cfg", ".yml", ".yaml", ".toml", ".json") else ""
+    stem = parts.name.removesuffix(suffix)
     folder = parts.parent.name
     is_plain = identifier(stem.lstrip("0123456789-_")) != NAME and len(stem) <= 40 and not _ENCODED_ADDRESS.search(stem)
     name = stem if is_plain else f"<file {position}>"

@@ -7,6 +7,7 @@ from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import name_list
+from simulator.importers.proxies.joined_files import Places
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, Scope
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST
@@ -50,6 +51,7 @@ class Selection:
     log_formats: the format strings of the whole file. others_logged_as: NGINX's servers of other upstreams.
     host: the Host header of the requests, if the file names one. is_https: whether the file shows that clients use HTTPS.
     siblings: the other routes to these servers, which a patch changes in the same way.
+    places: lines count through the joined files of a folder, until this finds their own.
     """
 
     name: str
@@ -63,6 +65,7 @@ class Selection:
     others_logged_as: list[str] = field(default_factory=list)
     host: str = ""
     is_https: bool = False
+    places: Places = field(default_factory=Places)
     siblings: "list[Selection]" = field(default_factory=list)
 
     def add(self, scope: Scope, words: Words, place: tuple[str, int], original: Original) -> None:

@@ -1,6 +1,7 @@
 """A proxy's setup for one upstream, read from its configuration file."""
 
 import io
+import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -8,6 +9,8 @@ from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, name_of
+from simulator.importers.proxies.joined_files import Places, relocate_errors
+from simulator.importers.proxies.located import LocatedConfiguration
 from simulator.importers.proxies.nginx.outline import find_position
 from simulator.importers.proxies.nginx.selection import Configuration as NginxConfiguration
 from simulator.importers.proxies.products import PRODUCTS, Configuration
@@ -16,15 +19,16 @@ from simulator.importers.proxies.redaction import ADDRESS
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
 from simulator.importers.proxies.role_checks import check_settings, find_role_checks
 from simulator.importers.proxies.selection import Selection
-from simulator.importers.proxies.source import MAX_BYTES, product_in, text_of
+from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_in, text_of
 from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding, ProductKey, ProxyOrigin
 from simulator.scenarios.recordings.current import CurrentSetup
 
 EXAMPLE_CLIENTS = 10_000
-MAIN = ""
-"""The key of the main file among a setup's files."""
+
+_CADDY_IMPORT = re.compile(r"^import [^\s;]{0,200}[*/]", re.M)
+"""A Caddyfile may have all of its sites in other files."""
 
 
 @dataclass(frozen=True, repr=False)
@@ -57,7 +61,7 @@ class ProxySetup:
 
     def follow_traffic(self, requests: Mapping[str, int]) -> "ProxySetup":
         """The setup with the settings of the NGINX route that gets most of the requests, which are counted by path. Raises Mistake."""
-        if self.product != "nginx" or not requests:
+        if self.product != "nginx" or not requests or self.selection.places.parts:
             return self
         configuration = parse_files(self.files, self.include_root)[1]
         assert isinstance(configuration, NginxConfiguration)
@@ -81,9 +85,9 @@ class ProxySetup:
             upstream=self.selection.label,
             servers=len(derived.servers),
             strategy=derived.strategy,
-            directives=self.selection.directives,
+            directives=self.selection.places.relocate(self.selection.directives),
             options=options or {},
-            report=condensed([*self.selection.findings, *derived.findings, *findings]),
+            report=condensed(self.selection.places.relocate([*self.selection.findings, *derived.findings, *findings])),
         )
 
     def report(self, render: Callable[[Phrase], Text]) -> Report[Text]:
@@ -112,7 +116,11 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
     include_root: the folder below which includes and imports are read. With None, as for uploads, the disk is never touched.
     The product is recognised by the content, not by `filename`.
     """
-    files = {MAIN: file.read(MAX_BYTES + 1)}
+    return read_files({MAIN: file.read(MAX_BYTES + 1)}, upstream, include_root)
+
+
+def read_files(files: dict[str, bytes], upstream: str | None, include_root: Path | None) -> ProxySetup:
+    """Like `read`, for the files of a folder or of an upload: see folders.py."""
     product, configuration = parse_files(files, include_root)
     return ProxySetup(product, select(configuration, upstream), files, include_root, upstream)
 
@@ -136,15 +144,16 @@ def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -
 def parse_files(files: dict[str, bytes], include_root: Path | None) -> tuple[ProductKey, Configuration]:
     """Parse the main file. An included file that is not among `files` is read from the disk and added to them."""
     text = text_of(io.BytesIO(files[MAIN]))
-    product = product_in(text)
+    product, places = product_in(text) or ("caddy" if _CADDY_IMPORT.search(text) else None), Places(text)
     try:
         if product is None:
             sentence = N_("This is not a configuration of NGINX, HAProxy, Envoy, Caddy or Traefik: it has no upstream, backend or cluster.")
             raise Mistake("file", sentence)
-        configuration = PRODUCTS[product].parse(text, include_root, files)
-        configuration.names()
+        with relocate_errors(places.locate_line):
+            configuration = PRODUCTS[product].parse(text, include_root, files)
+            configuration.names()
     except Mistake:
         if kind := unsupported_kind(text):
             raise kind.error() from None
         raise
-    return product, configuration
+    return product, LocatedConfiguration(configuration, places) if places.parts else configuration

@@ -11,7 +11,9 @@ from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
 
-MAX_BYTES = 2 << 20
+MAIN = ""
+"""The key of the main file among a configuration's files."""
+MAX_BYTES = 8 << 20
 LIMITS = Limits(max_bytes=MAX_BYTES, max_text_bytes=MAX_BYTES, max_ratio=2000)
 HEAD_LENGTH = 1 << 18
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from io import BytesIO
-from typing import BinaryIO
+from pathlib import Path
+
+from django.core.files.uploadedfile import UploadedFile
 
 from simulator.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
@@ -27,25 +29,33 @@ ADDRESS = "/api/recordings/proxy-config/"
 
 @dataclass(frozen=True, slots=True)
 class ProxyFile:
-    """An uploaded configuration. `field` is the request's field that held it, and `upstream` the user's choice, if any."""
+    """An uploaded configuration. `field` is the request's field that held it, and `upstream` the user's choice, if any.
 
-    content: bytes = field(repr=False)
-    name: str
+    uploads: the name and content of one file, of several, or of an archive.
+    """
+
+    uploads: tuple[tuple[str, bytes], ...] = field(repr=False)
     upstream: str | None = None
     field: str = "file"
 
+    @property
+    def name(self) -> str:
+        """That of the first file."""
+        return self.uploads[0][0]
+
     def upstreams(self) -> list[str]:
         """The upstreams, backends or clusters that the user can choose from."""
-        return proxies.upstreams(BytesIO(self.content), self.name)
+        return proxies.parse_files(*self._unpack())[1].names()
 
     def product(self) -> str | None:
         """The key of the proxy whose file it seems to be."""
-        return proxies.product_of(BytesIO(self.content))
+        return proxies.product_of(BytesIO(self._unpack()[0][proxies.MAIN]))
 
     def setup(self) -> proxies.ProxySetup:
-        """The parsed file. Its `include` directives are not followed."""
+        """The parsed file. Its `include` directives are followed only among the uploaded files."""
         try:
-            return proxies.read(BytesIO(self.content), self.name, self.upstream, include_root=None)
+            files, root = self._unpack()
+            return proxies.read_files(files, self.upstream, root)
         except Mistake as error:
             raise Mistake("upstream" if error.field == "upstream" else self.field, error.sentence, error.status) from None
 
@@ -60,6 +70,9 @@ class ProxyFile:
         if self.upstream is None and imported.proxy.upstream in self.upstreams():
             return replace(self, upstream=imported.proxy.upstream).setup()
         return self.setup()
+
+    def _unpack(self) -> tuple[dict[str, bytes], Path | None]:
+        return proxies.unpack_uploads([(name, BytesIO(content)) for name, content in self.uploads])
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,10 +92,14 @@ class LogSetup:
         return replace(current, workers=self.workers or current.workers, strategy=self.strategy or current.strategy), setup
 
 
-def proxy_file(file: BinaryIO, filename: str, upstream: str | None, field: str = "file") -> ProxyFile:
+def proxy_file(files: Sequence[UploadedFile], upstream: str | None, field: str = "file") -> ProxyFile:
     """Read an upload. One byte more than the limit is enough for the parser to reject a larger file."""
-    file.seek(0)
-    return ProxyFile(file.read(proxies.MAX_BYTES + 1), filename, upstream or None, field)
+    if len(files) > 1 and sum(file.size for file in files) > proxies.MAX_BYTES:
+        sentence = N_("The files of a configuration are limited to {size} MB in total.")
+        raise Mistake(field, Phrase(sentence, size=proxies.MAX_BYTES >> 20), status=413)
+    for file in files:
+        file.seek(0)
+    return ProxyFile(tuple((file.name, file.read(proxies.MAX_BYTES + 1)) for file in files), upstream or None, field)
 
 
 def preview_proxy_config(file: ProxyFile, base: Scenario | None, who: Who) -> dict[str, object]:

@@ -122,7 +122,7 @@ def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None
         return None
     if detection.is_proxy_config(file, filename):
         return PROXY_CONFIG
-    return detection.supported_kind(file, filename)
+    return detection.supported_kind(file, filename) or (PROXY_CONFIG if detection.is_proxy_archive(file) else None)
 
 
 def _stored(

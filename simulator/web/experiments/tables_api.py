@@ -210,7 +210,7 @@ class Patch(Upload):
         """The diff has the encoding of the file."""
         row, wanted = lookup.task_study(FixStudy, id, self.who), checked(PatchedProxyConfig, request)
         needs_create(self.who)
-        file = proxy_file(wanted["file"], wanted["file"].name, wanted.get("upstream"))
+        file = proxy_file(wanted["file"], wanted.get("upstream"))
         return attach(web_jobs.call(_write_patch, *open_study(FixStudy, row, self.who), wanted["key"], file), row, "fix.patch")
 
 

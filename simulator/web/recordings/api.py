@@ -108,7 +108,7 @@ class OneRecording(Api):
 def log_setup(wanted: dict) -> LogSetup:
     """The fields of an upload that describe the setup behind its log."""
     config = wanted.get("proxy_config")
-    proxy = proxy_file(config, config.name, wanted.get("upstream"), "proxy_config") if config else None
+    proxy = proxy_file(config, wanted.get("upstream"), "proxy_config") if config else None
     return LogSetup(wanted.get("workers"), wanted.get("strategy"), proxy)
 
 

@@ -1,6 +1,5 @@
 """Proxy configurations over REST: preview one, or create a scenario from it."""
 
-from django.core.files.uploadedfile import UploadedFile
 from django.utils.translation import gettext_noop as N_
 from rest_framework.request import Request
 from rest_framework.response import Response
@@ -30,7 +29,7 @@ class ProxyConfig(Upload):
         """Create the scenario."""
         access.needs_create(self.who)
         wanted = checked(NewProxyConfig, request)
-        file, base = _file(wanted["file"], wanted.get("upstream")), _base(wanted.get("scenario"), self.who)
+        file, base = proxy_config.proxy_file(wanted["file"], wanted.get("upstream")), _base(wanted.get("scenario"), self.who)
         made = proxy_config.store_proxy_config(file, base, self.who, wanted["visibility"], confirmed(request))
         return Response(shown.whole_card(made, self.who), status=201)
 
@@ -47,12 +46,8 @@ class ProxyPreview(Upload):
         """Parse the file without saving anything."""
         access.needs_create(self.who)
         wanted = checked(PreviewProxyConfig, request)
-        file, base = _file(wanted["file"], wanted.get("upstream")), _base(wanted.get("scenario"), self.who)
+        file, base = proxy_config.proxy_file(wanted["file"], wanted.get("upstream")), _base(wanted.get("scenario"), self.who)
         return Response(proxy_config.preview_proxy_config(file, base, self.who))
-
-
-def _file(upload: UploadedFile, upstream: str | None) -> proxy_config.ProxyFile:
-    return proxy_config.proxy_file(upload, upload.name, upstream)
 
 
 def _base(key: str | None, who: access.Who) -> Scenario | None:

@@ -1,5 +1,7 @@
 """The request and response bodies for proxy configurations, and the advice that accompanies results."""
 
+from django.core.files.uploadedfile import UploadedFile
+from django.http import QueryDict
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
@@ -9,12 +11,28 @@ from simulator.web.api.typed_shapes import shape_of
 ProxyReportShape = shape_of(Report)
 UPSTREAM = N_("The upstream, backend or cluster to simulate. Required if the configuration has several.")
 WARNINGS = N_("Warnings about the log, the proxy configuration and settings that the strategy ignores.")
+_FILES = N_("One file, a zip or tar archive of a folder, or several files in repeated fields.")
+
+
+class ProxyFiles(s.FileField):
+    """A file field that may be repeated. Its value is a list."""
+
+    def get_value(self, dictionary: QueryDict) -> object:
+        """All files of this name."""
+        value = super().get_value(dictionary)
+        return dictionary.getlist(self.field_name) if isinstance(value, UploadedFile) else value
+
+    def to_internal_value(self, data: object) -> list[UploadedFile]:
+        """One of several may be empty."""
+        files, validate = data if isinstance(data, list) else [data], super().to_internal_value
+        self.allow_empty_file = len(files) > 1
+        return [validate(file) for file in files]
 
 
 class PreviewProxyConfig(s.Serializer):
     """nginx.conf, the output of nginx -T, haproxy.cfg, Envoy YAML, a Caddyfile or Traefik's configuration. The file is not stored."""
 
-    file = s.FileField()
+    file = ProxyFiles(help_text=_FILES)
     upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
     scenario = s.SlugField(
         required=False,
@@ -36,7 +54,7 @@ class LogSetupFields(s.Serializer):
         required=False, min_value=1, max_value=10_000, help_text=N_("How many requests each server currently processes concurrently.")
     )
     strategy = s.CharField(required=False, max_length=100, help_text=N_("The name of the current load balancing strategy."))
-    proxy_config = s.FileField(required=False, help_text=N_("The configuration of the proxy that wrote the log. It is not stored."))
+    proxy_config = ProxyFiles(required=False, help_text=N_("The configuration of the proxy that wrote the log. It is not stored."))
     upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
 
 
@@ -77,6 +95,6 @@ class AdviceFields(s.Serializer):
 class PatchedProxyConfig(s.Serializer):
     """The configuration that a scenario was imported from, and the fix to apply to it. The file is not stored."""
 
-    file = s.FileField()
+    file = ProxyFiles(help_text=_FILES)
     upstream = s.CharField(required=False, max_length=1000, help_text=N_("The upstream, backend or cluster. By default the scenario's."))
     key = s.CharField(max_length=100, help_text=N_("The key of a fix: settings or servers."))

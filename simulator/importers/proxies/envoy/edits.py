@@ -33,11 +33,20 @@ def edits(plan: Plan) -> list[Edit]:
             is_kept = [list(words) for words in step.result[:1]] == [list(step.original.words)]
             old, new = _text([make_endpoint(step.original.words)], as_json), [make_endpoint(words) for words in step.result[is_kept:]]
             found.append(
-                Edit("", step.directive.line, "" if is_kept else old, _text([*new], as_json), old if is_kept else "", block="lb_endpoints")
+                Edit(
+                    step.original.file,
+                    step.directive.line,
+                    "" if is_kept else old,
+                    _text([*new], as_json),
+                    old if is_kept else "",
+                    block="lb_endpoints",
+                )
             )
     for (scope, name), steps in groups.items():
         if name == "stateful_session" and steps[0].is_changed:  # a filter can only be removed, and only as a whole
-            found.append(Edit("", steps[0].directive.line, _text([{"name": f"{OMITTED}{name}"}], as_json), block="http_filters"))
+            found.append(
+                Edit(steps[0].original.file, steps[0].directive.line, _text([{"name": f"{OMITTED}{name}"}], as_json), block="http_filters")
+            )
         elif changed := [step for step in steps if step.is_changed]:
             header = plan.header(scope, "cluster", "route", "tcp_proxy", "virtual_host", "stateful_session")
             written = [step for step in changed if not step.is_added] or [step for step in (*steps, header) if step and not step.is_added]

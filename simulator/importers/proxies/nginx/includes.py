@@ -1,7 +1,6 @@
 """Expands `include`: from the files embedded in the output of `nginx -T`, or from a folder that the caller allows."""
 
 import glob
-import os
 import posixpath
 import re
 from dataclasses import replace
@@ -10,13 +9,11 @@ from pathlib import Path
 
 from simulator.engine.words import N_
 from simulator.importers.proxies import redaction
-from simulator.importers.proxies.included_files import MAX_FILES, IncludedFiles, too_large
+from simulator.importers.proxies.included_files import MAX_COMPARISONS, MAX_FILES, IncludedFiles, too_large
 from simulator.importers.proxies.nginx.syntax import MAX_DEPTH, Node, parse
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.proxy_origin import Finding
-
-MAX_COMPARISONS = 500_000
 
 _INCLUDE_COST = 200
 """What each inclusion adds to the expanded size, so that empty files cannot be included without end."""
@@ -48,29 +45,29 @@ class Includes:
         path = self._main_path
         return self._expanded(parse(self._main, redaction.file_label(path, 1) if path else "", path), (path,), 0)
 
-    def _expanded(self, nodes: list[Node], chain: tuple[str, ...], depth: int) -> list[Node]:
+    def _expanded(self, nodes: list[Node], chain: tuple[str, ...], depth: int, parent: str = "http") -> list[Node]:
         result: list[Node] = []
         for node in nodes:
             if depth > MAX_DEPTH:
                 raise syntax_error(node.label, node.line, N_("blocks are nested too deeply."))
             if node.name == "include" and len(node.raw) == 2:
-                paths = self._paths(node)
+                paths = self._paths(node, parent)
                 result += [node] if paths is None else []
                 for path in paths or ():
                     if path in chain:
                         raise syntax_error(node.label, node.line, N_("this file includes itself."))
-                    result += self._expanded(self._nodes(path), (*chain, path), depth + 1)
+                    result += self._expanded(self._nodes(path), (*chain, path), depth + 1, parent)
             else:
-                result.append(replace(node, block=self._expanded(node.block, chain, depth + 1)) if node.block else node)
+                result.append(replace(node, block=self._expanded(node.block, chain, depth + 1, node.name)) if node.block else node)
         return result
 
-    def _paths(self, node: Node) -> list[str] | None:
+    def _paths(self, node: Node, parent: str) -> list[str] | None:
         """None if the files are not available."""
         pattern = node.arguments[0]
         if _STOCK.search(pattern):
             return []
         if pattern not in self._matches:
-            self._matches[pattern] = self._in_dump(pattern) if self._embedded else self._files.find(self._locate(pattern))
+            self._matches[pattern] = self._in_dump(pattern) if self._embedded else self._files.find(self._locate(pattern), parent == "http")
         paths = self._matches[pattern]
         is_complete = bool(paths) or (glob.has_magic(pattern) and (len(self._embedded) > 1 or self._has_folder(pattern)))
         self.findings[node.label, node.line] = (
@@ -82,7 +79,7 @@ class Includes:
 
     def _has_folder(self, pattern: str) -> bool:
         """An empty conf.d is usual, and hides nothing."""
-        return os.path.isdir(posixpath.dirname(self._locate(pattern)))
+        return self._files.has_folder(self._locate(pattern))
 
     def _in_dump(self, pattern: str) -> list[str]:
         whole = posixpath.normpath(posixpath.join(posixpath.dirname(self._main_path), pattern))

@@ -11,6 +11,8 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import shortened
 from simulator.importers.proxies.envoy.patching import change_data
+from simulator.importers.proxies.included_files import UPLOAD
+from simulator.importers.proxies.joined_files import rejoin_files, split_files
 from simulator.importers.proxies.nginx.outline import find_position, list_settings
 from simulator.importers.proxies.patching import lines
 from simulator.importers.proxies.patching.hunks import write_diff
@@ -73,6 +75,8 @@ def _name_file(path: str, setup: ProxySetup, main: str) -> str:
     """An included file is named from the main file's folder. `patch` does not follow links, such as those in sites-enabled."""
     if path == MAIN or setup.include_root is None:
         return main
+    if setup.include_root == UPLOAD:
+        return posixpath.relpath(path, UPLOAD)
     root, target = setup.include_root.resolve(), Path(path).resolve()
     relative = target.relative_to(root) if target.is_relative_to(root) else Path(path).relative_to(posixpath.abspath(setup.include_root))
     return posixpath.join(posixpath.dirname(main), relative.as_posix())
@@ -138,9 +142,11 @@ class _Patcher:
 
     def _write_diffs(self, files: Files, notes: list[Phrase], is_whole: bool) -> tuple[bytes, list[Phrase]]:
         """Lines may move here, so the result is read back again. is_whole: `files` have all servers, the new ones marked."""
-        changed = [path for path, content in self._files.items() if content != files[path]]
-        diffs = {path: FileDiff(self._setup.product, self._files[path], files[path]) for path in changed}
-        after = files | {path: diff.after for path, diff in diffs.items()}
+        old, new = _split_joined(self._files), _split_joined(files)
+        changed = [path for path, content in old.items() if content != new[path]]
+        diffs = {path: FileDiff(self._setup.product, old[path], new[path]) for path in changed}
+        after = new | {path: diff.after for path, diff in diffs.items()}
+        after |= {MAIN: rejoin_files(files[MAIN], after)} if new is not files else {}
         self._parse({path: show_servers(content) for path, content in after.items()})
         if is_whole:
             self._verify({path: activate_servers(content) for path, content in after.items()})
@@ -195,7 +201,9 @@ class _Patcher:
 
 def _mark_servers(product: ProductKey, without: Files, whole: Files) -> Files | None:
     """None unless the new servers are whole lines in a syntax that has comments."""
-    if product in ("envoy", "traefik") and Source(whole[MAIN]).text.lstrip().startswith("{"):
+    old = _split_joined(without)
+    changed = [content for path, content in _split_joined(whole).items() if content != old[path]]
+    if product in ("envoy", "traefik") and any(Source(content).text.lstrip().startswith("{") for content in changed):
         return None
     marked = {path: result for path, content in whole.items() if (result := mark_servers(without[path], content)) is not None}
     return marked if len(marked) == len(whole) else None
@@ -226,6 +234,14 @@ def _edit(setup: ProxySetup, plan: Plan, files: Files) -> Iterator[tuple[str, by
     for path in dict.fromkeys(edit.file for edit in edits):
         source, own = Source(files[path]), [edit for edit in edits if edit.file == path]
         yield path, source.apply(lines.find_splices(source.text, own, lines.TOML if is_toml else _STYLES[setup.product]))
+
+
+def _split_joined(files: Files) -> Files:
+    """The files of a folder in place of their joined text."""
+    parts = split_files(files.get(MAIN, b""))
+    if not parts or not parts.keys() <= files.keys():
+        return files
+    return {path: content for path, content in (files | parts).items() if path != MAIN}
 
 
 def _split_dump(content: bytes) -> Files:

@@ -103,7 +103,12 @@ def _references(plan: Plan, existing: dict[str, Step], syntax: "_Syntax") -> Ite
     """The edits that make the router and the service use what was added."""
     owners = dict.fromkeys(owner_of(step) for step in plan.steps if step.is_added and owner_of(step) not in existing)
     if "transport" in owners and (reference := existing.get("serversTransport")):
-        yield Edit("", reference.directive.line, reference.original.text, reference.original.layout.opening + json.dumps(NEW_TRANSPORT))
+        yield Edit(
+            reference.original.file,
+            reference.directive.line,
+            reference.original.text,
+            reference.original.layout.opening + json.dumps(NEW_TRANSPORT),
+        )
         plan.notes.append(Phrase(N_("The new serversTransport replaces one that is not in this file. Copy its settings.")))
         plan.is_incomplete = True
     new = [plan.choose_name(NEW_MIDDLEWARES[owner]) for owner in owners if owner in NEW_MIDDLEWARES]
@@ -123,7 +128,7 @@ def _list_middlewares(plan: Plan, existing: dict[str, Step], syntax: "_Syntax", 
     if listed and new and not gone and plan.file_text and names and (extended := _extend(listed, new)):
         yield extended
     elif listed and (new or set(gone) & set(names)):
-        yield Edit("", listed.directive.line, listed.original.text, syntax.key_of(listed) + wanted, block="router")
+        yield Edit(listed.original.file, listed.directive.line, listed.original.text, syntax.key_of(listed) + wanted, block="router")
     elif new and "router" in existing:
         yield syntax.added(existing["router"], {"middlewares": wanted})
     elif new:
@@ -133,7 +138,7 @@ def _list_middlewares(plan: Plan, existing: dict[str, Step], syntax: "_Syntax", 
 
 def _extend(listed: Step, new: list[str]) -> Edit | None:
     """The edit that appends to a list and keeps its layout. None for an alias, a string, or a comment before the closing bracket."""
-    text, edit = listed.original.text, Edit("", listed.directive.line)
+    text, edit = listed.original.text, Edit(listed.original.file, listed.directive.line)
     if last := re.search(r"""\n( *- +)(["']?)[^\n]*\Z""", text):
         return edit._replace(add="\n".join(f"{last[1]}{last[2]}{name}{last[2]}" for name in new), after=text)
     items = text.removesuffix("]").rstrip(", \t\n")
@@ -175,7 +180,7 @@ class _Syntax:
             layout = Layout("table", text) if self._is_toml else Layout("block", text, 2)
         else:
             text, layout = name + self._sign + _value(words), Layout(opening=name + self._sign)
-        return replace(step, original=Original(words, text, layout=layout))
+        return replace(step, original=Original(words, text, step.original.file, layout))
 
     def key_of(self, step: Step) -> str:
         """The text before a value."""
@@ -183,7 +188,7 @@ class _Syntax:
 
     def changed(self, step: Step) -> Edit:
         """The edit of an existing key or server. It has no line if the router's list is edited instead."""
-        old, layout, edit = step.original.text, step.original.layout, Edit("", step.directive.line)
+        old, layout, edit = step.original.text, step.original.layout, Edit(step.original.file, step.directive.line)
         if not step.result:
             return Edit("", None) if step.directive.words[0] in NEW_MIDDLEWARES else edit._replace(remove=old + layout.comma)
         if step.directive.words[0] != "server":
@@ -203,7 +208,7 @@ class _Syntax:
 
     def added(self, block: Step, keys: Keys) -> Edit:
         """The edit that adds keys to a block."""
-        layout, text, edit = block.original.layout, block.original.text, Edit("", block.directive.line)
+        layout, text, edit = block.original.layout, block.original.text, Edit(block.original.file, block.directive.line)
         if layout.style == "flow":
             is_empty = not text.removeprefix(layout.opening).strip(" \n}")
             inline = ", ".join(self._dotted(keys) if self._is_toml else self._flow(keys))
