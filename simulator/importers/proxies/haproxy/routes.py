@@ -1,9 +1,11 @@
 """What the frontends and a backend show about its requests: their Host, whether they are rewritten, and whether they stay open."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from simulator.importers.proxies.haproxy import vocabulary
+from simulator.importers.proxies.haproxy.conditions import Requirement
+from simulator.importers.proxies.haproxy.routing import Way
 from simulator.importers.proxies.haproxy.syntax import Line, Section
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import OMITTED
@@ -11,18 +13,26 @@ from simulator.importers.proxies.route_signs import find_host, is_credential, me
 from simulator.importers.proxies.selection import Selection, Words
 
 _REWRITE = re.compile(r"http-request (?:set|replace)-(?:path|pathq|uri)|reqi?rep|use-fcgi-app")
-_HOST_TEST = re.compile(r"(?:req\.)?hdr\(host\)\S*(?: -i| -m str)* (.*)", re.I)
+_HOST_TEST = re.compile(r"(?:req\.)?hdr\(host\)", re.I)
 _HOST_HEADER = re.compile(r"http-request set-header host (\S+)", re.I)
+_VALUES_READ = 10
 _FIXED_NAME = re.compile(r"str\(([\w.-]+)\)")
 
 
-def describe_requests(selection: Selection, backend: Section, frontends: Sequence[Section]) -> None:
+def find_signs(frontend: Section) -> list[Line]:
+    """The few lines of a frontend that `describe_requests` needs."""
+    lines = [line for section in frontend.with_defaults() for line in section.lines]
+    hosts = [line for line in lines if _HOST_HEADER.fullmatch(" ".join(line.words))]
+    return [*[line for line in lines if _changes_request(line.words)][:1], *hosts[-1:]]
+
+
+def describe_requests(selection: Selection, backend: Section, signs_in_front: Sequence[list[Line]], ways: Sequence[Way]) -> None:
     """Set the selection's host, and add findings."""
     own = [line for section in backend.with_defaults() for line in section.lines]
-    in_front = [*frontends[0].with_defaults(), *frontends[1:]] if frontends else []
-    before = [line for section in in_front for line in section.lines]
-    conditions = [condition for frontend in frontends for condition in _list_conditions(frontend, backend.name)]
-    selection.host = _find_host([*before, *own], conditions)
+    before = [line for lines in signs_in_front for line in lines]
+    required = [(each, way.switch.line.number) for way in ways for each in way.required]
+    conditions = [Line(["acl", each.expression, *each.values[:_VALUES_READ]], [], each.line or number, "") for each, number in required]
+    selection.host = _find_host([*before, *own], [each for each, _ in required])
     signs = {
         "rewrites_path": [line for line in (*before, *own) if _changes_request(line.words)],
         "upgrades": [line for line in (*conditions, *own) if _shows_streams(line.words)],
@@ -44,27 +54,11 @@ def find_server_name(expression: str, host: str) -> str:
     return host.partition(":")[0] if re.search(r"hdr\(host\)|ssl_fc_sni", expression, re.I) else ""
 
 
-def _list_conditions(frontend: Section, backend: str) -> Iterator[Line]:
-    """The tests that must hold for a request to go to the backend, each without the name of its ACL."""
-    acls: dict[str, list[Line]] = {}
-    for line in frontend.lines:
-        if line.words[0] == "acl" and line.words[2:]:
-            acls.setdefault(line.words[1], []).append(line)
-    used: set[str] = set()
-    for line in (line for line in frontend.lines if line.words[:3] == ["use_backend", backend, "if"]):
-        for negation, inline, name in re.findall(r"(! ?)?(?:\{ ([^{}]*) \}|(\S+))", " ".join(line.words[3:])):
-            if inline and not negation:
-                yield line._replace(words=["acl", *inline.split()])
-            elif not negation and name not in used:
-                used.add(name)
-                yield from (acl._replace(words=["acl", *acl.words[2:]]) for acl in acls.get(name, ()))
-
-
-def _find_host(lines: Sequence[Line], conditions: Sequence[Line]) -> str:
+def _find_host(lines: Sequence[Line], required: Sequence[Requirement]) -> str:
     """The last rule that sets the header decides, even if its value is not known."""
     written = [found[1] for line in lines if (found := _HOST_HEADER.fullmatch(" ".join(line.words)))]
-    tested = [name for line in conditions if (found := _HOST_TEST.fullmatch(" ".join(line.words[1:]))) for name in found[1].split()]
-    return find_host(written[-1:] or ([] if "-f" in tested or "-m" in tested else tested))
+    tests = [each for each in required if each.method == "str" and _HOST_TEST.match(each.expression)]
+    return find_host(written[-1:] or (name for test in tests for name in test.values))
 
 
 def _changes_request(words: Words) -> bool:

@@ -2,26 +2,36 @@
 
 from collections import Counter
 from collections.abc import Collection
+from functools import cache
+from itertools import islice
 from pathlib import Path
 
 from simulator.engine.words import N_
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.haproxy import versions, vocabulary
-from simulator.importers.proxies.haproxy.routes import describe_requests
+from simulator.importers.proxies.haproxy.frontends import Switch
+from simulator.importers.proxies.haproxy.patterns import PatternFiles
+from simulator.importers.proxies.haproxy.routes import describe_requests, find_signs
+from simulator.importers.proxies.haproxy.routing import Routing
+from simulator.importers.proxies.haproxy.samples import Samples
 from simulator.importers.proxies.haproxy.syntax import Line, Section, parse
+from simulator.importers.proxies.included_files import IncludedFiles
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
+from simulator.importers.proxies.report import condensed
+from simulator.importers.proxies.routing import Choice, Request, Route, Unevaluated
 from simulator.importers.proxies.selection import Original, Selection, Words, check_server_count, choose, may_hide_servers
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Scope
 
-_REPEATED = ("rule", vocabulary.NO_L7_RETRY, "redirect", "tune", "use_backend", "use-server", "http-check", "tcp-check")
+_REPEATED = ("rule", vocabulary.NO_L7_RETRY, "redirect", "tune", "use-server", "http-check", "tcp-check")
 _REPEATS_KEPT = 20
+_SWITCHES = {"use_backend", "default_backend"}
 
 
 class Configuration:
-    """A whole configuration, or some of its sections. HAProxy has no includes."""
+    """A whole configuration, or some of its sections. HAProxy has no includes, but files of patterns."""
 
     def __init__(self, text: str, include_root: Path | None = None, files: dict[str, bytes] | None = None) -> None:
         self._sections, self._conditions = parse(text)
@@ -31,6 +41,12 @@ class Configuration:
                 if section.name in self._backends:
                     raise syntax_error("", section.header.number, N_("an upstream with this name is already defined."))
                 self._backends[section.name] = section
+        pattern_files = PatternFiles(IncludedFiles(include_root, {} if files is None else files))
+        self._routing = Routing(self._sections, self._backends, Samples(pattern_files))
+        self._globals = [section for section in self._sections if section.kind == "global"]
+        self._version = versions.version_of(self._sections)
+        self._log_formats = _list_log_formats(self._sections)
+        self._summarize = cache(_Front)
 
     def names(self) -> list[str]:
         """The `backend` and `listen` sections that have servers."""
@@ -38,80 +54,113 @@ class Configuration:
             raise Mistake("file", N_("The HAProxy configuration has no backend with servers."))
         return list(self._backends)
 
-    def select(self, wanted: str | None) -> Selection:
-        """The directives of one backend, of its defaults, of the first frontend that uses it, and of the global section."""
-        backend = self._backends[choose(self.names(), wanted)]
+    def list_routes(self) -> list[Route]:
+        """The `use_backend` and `default_backend` rules and the `listen` sections that lead to servers."""
+        return self._routing.list_routes()
+
+    def choose_route(self, request: Request) -> Choice:
+        """As HAProxy would."""
+        return self._routing.choose_route(request)
+
+    def list_unevaluated(self) -> list[Unevaluated]:
+        """The rules that can leave a choice open."""
+        return self._routing.list_unevaluated()
+
+    def select(self, wanted: str | None, position: int | None = None) -> Selection:
+        """The directives of one backend, of its defaults, of the frontend of one of its routes, and of the global section."""
+        backend = self._backends[wanted if wanted in self._backends else choose(self.names(), wanted)]
+        ways = self._routing.ways.get(backend.name, [])
+        main = min(ways, key=lambda way: way.route.kind, default=None) if position is None or not ways else ways[position]
+        sections = [way.frontend for way in (main, *ways) if way] or [backend] * (backend.kind == "listen")
+        fronts = [self._summarize(section) for section in dict.fromkeys(sections)]
         selection = Selection(backend.name)
-        frontends = self._frontends(backend)
-        selection.log_formats = [
-            " ".join(line.raw) for section in (*frontends, *self._sections) for line in section.lines if line.words[0] == "log-format"
-        ]
-        globals_ = [section for section in self._sections if section.kind == "global"]
-        for section in globals_:
-            _add_lines(selection, "process", section, vocabulary.GLOBAL)
-            _add_unread(selection, section, vocabulary.GLOBAL)
-        if evidence := versions.version_of(self._sections):
-            version, keyword, line = evidence
-            _add(selection, "process", line, [versions.KEY, keyword, version])
-        for frontend in frontends[:1]:
-            _add(selection, "route", frontend.header, [frontend.kind, NAME])
-            for section in frontend.with_defaults():
-                _add_lines(selection, "route" if section is frontend else "inherited", section, vocabulary.FRONTEND)
-                is_own = section.kind == "frontend"  # defaults and listen sections also hold the settings of backends
-                _add_unread(selection, section, {*vocabulary.FRONTEND, *(("mode", "stick-table") if is_own else vocabulary.BACKEND)})
-        for other in frontends[1:]:
-            selection.findings.append(finding(f"{other.kind} {NAME}", "other_frontend", "", other.header.number))
-        _count_servers(selection, backend)
-        selection.label = redaction.identifier(backend.name, selection.addresses)
-        _add(selection, "pool", backend.header, [backend.kind, selection.label])
-        for section in backend.with_defaults():
-            keys = vocabulary.BACKEND.keys() - (
-                {"rule", "redirect", vocabulary.NO_L7_RETRY} if backend.kind == "listen" else set()
-            )  # reported with its frontend half
-            _add_lines(selection, "pool" if section is backend else "inherited", section, keys)
-            _add_unread(selection, section, {*vocabulary.BACKEND, *(() if section.kind == "backend" else vocabulary.FRONTEND)})
-        concerned = {id(section) for section in (None, *globals_, *frontends[:1], *backend.with_defaults())}
+        selection.log_formats = [*(text for front in fronts for text in front.log_formats), *self._log_formats]
+        self._add_process(selection)
+        for front in fronts[:1]:
+            front.add_to(selection, [way.switch for way in ways if way.frontend is front.section])
+        for front in fronts[1:]:
+            selection.findings.append(finding(f"{front.section.kind} {NAME}", "other_frontend", "", front.section.header.number))
+        _add_backend(selection, backend)
+        concerned = {None, *self._globals, *sections[:1], *backend.with_defaults()}
         selection.findings += [
-            found for section, found in self._conditions if id(section) in concerned or found.lines[0] < backend.header.number
+            found for section, found in self._conditions if section in concerned or found.lines[0] < backend.header.number
         ]
-        selection.findings += [
-            finding(f"{other.kind} {OMITTED}", "other_upstream", "", other.header.number)
-            for other in self._backends.values()
-            if other is not backend
-        ]
-        _drop_guards(selection, _list_partial_guards(backend, frontends))
-        describe_requests(selection, backend, frontends)
+        others = islice((other for other in self._backends.values() if other is not backend), _REPEATS_KEPT)
+        selection.findings += [finding(f"{other.kind} {OMITTED}", "other_upstream", "", other.header.number) for other in others]
+        _drop_guards(selection, _list_partial_guards(backend, fronts))
+        describe_requests(selection, backend, [front.signs for front in fronts], [main, *ways] if main else [])
         return selection
 
-    def _frontends(self, backend: Section) -> list[Section]:
-        """The sections that accept requests for `backend`. If none names it, those that compute a backend's name, as from a map."""
-        if backend.kind == "listen":
-            return [backend]
-        targets = [
-            (id(section), line.words[1])
-            for section in self._sections
+    def _add_process(self, selection: Selection) -> None:
+        for section in self._globals:
+            _add_lines(selection, "process", section, vocabulary.GLOBAL)
+            _add_unread(selection, section, vocabulary.GLOBAL)
+        if self._version:
+            version, keyword, line = self._version
+            _add(selection, "process", line, [versions.KEY, keyword, version])
+
+
+class _Front:
+    """What a frontend contributes to each of its pools. It is read once, since it may have thousands of lines."""
+
+    def __init__(self, frontend: Section) -> None:
+        self.section = frontend
+        self.log_formats = _list_log_formats([frontend])
+        self.signs = find_signs(frontend)
+        self.guards, self.own_guards = _split_guards(frontend.with_defaults()), _split_guards([frontend])[0]
+        self._switches = {
+            line.words[1]: line
+            for section in frontend.with_defaults()
             for line in section.lines
-            if line.words[0].lower() in ("use_backend", "default_backend") and len(line.words) > 1
-        ]
-        naming = {owner for owner, name in targets if name == backend.name} or {owner for owner, name in targets if "%[" in name}
-        return [
-            section
-            for section in self._sections
-            if section.kind in ("frontend", "listen") and (id(section) in naming or id(section.defaults) in naming)
-        ]
+            if _key(line) in _SWITCHES and line.words[1:]
+        }
+        self._shared = Selection("")
+        _add(self._shared, "route", frontend.header, [frontend.kind, NAME])
+        for section in frontend.with_defaults():
+            _add_lines(self._shared, "route" if section is frontend else "inherited", section, vocabulary.FRONTEND.keys() - _SWITCHES)
+            is_own = section.kind == "frontend"  # defaults and listen sections also hold the settings of backends
+            _add_unread(self._shared, section, {*vocabulary.FRONTEND, *(("mode", "stick-table") if is_own else vocabulary.BACKEND)})
+        self._shared.findings = condensed(self._shared.findings)
+
+    def add_to(self, selection: Selection, switches: list[Switch]) -> None:
+        """Of the rules for other backends, one is enough to show that the frontend is shared."""
+        own = [switch.line for switch in switches if switch.line is not self.section.header][:_REPEATS_KEPT]
+        other = islice((line for name, line in self._switches.items() if name != selection.name), 1)
+        rules = Selection(selection.name)
+        for line in {line.number: line for line in (*own, *other)}.values():
+            scope: Scope = "route" if line.number > self.section.header.number else "inherited"
+            _add(rules, scope, line, [_key(line), NAME if line.words[1:] == [selection.name] else OMITTED])
+        pairs = [pair for each in (self._shared, rules) for pair in zip(each.directives, each.originals, strict=True)]
+        for directive, original in [pairs[0], *sorted(pairs[1:], key=lambda pair: pair[0].line)]:
+            selection.add(directive.scope, directive.words, ("", directive.line), original)
+        selection.findings += self._shared.findings
+
+
+def _list_log_formats(sections: list[Section]) -> list[str]:
+    return list(dict.fromkeys(" ".join(line.raw) for section in sections for line in section.lines if line.words[0] == "log-format"))
+
+
+def _add_backend(selection: Selection, backend: Section) -> None:
+    _count_servers(selection, backend)
+    selection.label = redaction.identifier(backend.name, selection.addresses)
+    _add(selection, "pool", backend.header, [backend.kind, selection.label])
+    in_front = {"rule", "redirect", vocabulary.NO_L7_RETRY} if backend.kind == "listen" else set()
+    for section in backend.with_defaults():
+        _add_lines(selection, "pool" if section is backend else "inherited", section, vocabulary.BACKEND.keys() - in_front)
+        _add_unread(selection, section, {*vocabulary.BACKEND, *(() if section.kind == "backend" else vocabulary.FRONTEND)})
 
 
 def _key(line: Line) -> str:
     return vocabulary.key(vocabulary.normalized(line.words))
 
 
-def _list_partial_guards(backend: Section, frontends: list[Section]) -> list[Line]:
+def _list_partial_guards(backend: Section, fronts: list[_Front]) -> list[Line]:
     """The rules against retries that some of the backend's requests do not pass."""
     own, skipped = _split_guards(backend.with_defaults())
-    if not frontends:
+    if not fronts:
         return skipped
-    first, skipped_in_front = _split_guards(frontends[0].with_defaults())
-    others = (_split_guards([frontend])[0] for frontend in frontends[1:])
+    first, skipped_in_front = fronts[0].guards
+    others = (front.own_guards for front in fronts[1:])
     if all(any(vocabulary.guards_writes(line.words) for line in guards) for guards in others):
         return [*skipped, *skipped_in_front]
     numbers = {line.number for line in own}
@@ -148,7 +197,7 @@ def _add_lines(selection: Selection, scope: Scope, section: Section, keys: Colle
             raise syntax_error("", line.number, N_("a server must be in a backend or listen section."))
         if key in keys:
             seen[key] += 1
-            safe = [key, NAME] if key.endswith("_backend") and words[1:] == [selection.name] else vocabulary.redacted(words)
+            safe = vocabulary.redacted(words)
             if key in _REPEATED and seen[key] > _REPEATS_KEPT and "expect" not in safe:
                 selection.findings.append(finding(" ".join(safe), vocabulary.REPORTED[key], "", line.number))
             else:

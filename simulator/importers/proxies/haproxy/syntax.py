@@ -38,23 +38,25 @@ _VARIABLE = re.compile(r"\$(?:(\w+)|\{([\w.]++)(?:\[\*\])?(?::?-([^}$]*+))?\})")
 
 
 class Line(NamedTuple):
-    """`words` have quotes removed and known variables replaced; `raw` are as written."""
+    """`words` have quotes removed and known variables replaced; `raw` are as written. is_conditional: whether it is within `.if`."""
 
     words: list[str]
     raw: list[str]
     number: int
     text: str
+    is_conditional: bool = False
 
 
-@dataclass
+@dataclass(eq=False)
 class Section:
-    """A section. `defaults` is the section that it inherits from."""
+    """A section. `defaults` is the section that it inherits from. skipped: the lines of `.elif` and `.else` branches."""
 
     kind: str
     name: str
     header: Line
     defaults: "Section | None" = None
     lines: list[Line] = field(default_factory=list)
+    skipped: list[Line] = field(default_factory=list)
 
     def with_defaults(self) -> "list[Section]":
         """The sections that it inherits from, the outermost first, and itself."""
@@ -62,6 +64,10 @@ class Section:
         while chain[-1].defaults:
             chain.append(chain[-1].defaults)
         return chain[::-1]
+
+    def list_all_lines(self) -> list[Line]:
+        """Its own and its inherited lines, those of all branches included, in order."""
+        return sorted((line for each in self.with_defaults() for line in (*each.lines, *each.skipped)), key=lambda line: line.number)
 
 
 def parse(text: str) -> tuple[list[Section], list[tuple[Section | None, Finding]]]:
@@ -71,10 +77,12 @@ def parse(text: str) -> tuple[list[Section], list[tuple[Section | None, Finding]
     variables: dict[str, str] = {}
     defaults: dict[str | None, Section] = {}
     skipped = depth = 0  # `skipped` is the depth of the branch that is left out
+    is_foreign = False  # whether that branch has begun a section of its own
     for number, source in enumerate(text.split("\n"), 1):
         if not source or source.isspace():
             continue
         line = _line(source, number, variables)
+        line = line._replace(is_conditional=True) if depth else line
         keyword = line.words[0].lower() if line.words else "."
         if PLACEHOLDER.match(keyword) and not skipped:
             raise syntax_error("", number, TEMPLATE)
@@ -82,11 +90,15 @@ def parse(text: str) -> tuple[list[Section], list[tuple[Section | None, Finding]
             depth += 1
             conditions.append((sections[-1] if sections else None, finding(".if …", "first_branch", "", number)))
         elif keyword in (".elif", ".else"):
-            skipped = skipped or depth
+            skipped, is_foreign = skipped or depth, bool(skipped) and is_foreign
         elif keyword == ".endif":
             skipped, depth = 0 if skipped == depth else skipped, max(0, depth - 1)
-        elif skipped or keyword.startswith("."):
+        elif keyword.startswith("."):
             continue
+        elif skipped:
+            is_foreign = is_foreign or keyword in _SECTIONS
+            if sections and not is_foreign:
+                sections[-1].skipped.append(line)
         elif keyword in _SECTIONS:
             sections.append(_section(line, defaults))
         elif keyword in ("setenv", "presetenv") and len(line.words) == 3:
@@ -121,7 +133,9 @@ def _value(word: str, variables: dict[str, str]) -> str:
         return variables.get(found[1] or found[2], found[0] if found[3] is None else found[3])[:MAX_VALUE_LENGTH]
 
     def piece(found: re.Match[str]) -> str:
-        return found[1] or found[3] or _VARIABLE.sub(expanded, found[2] or "")
+        if found[1]:
+            return found[1] if found[1] in " #\\'\"" else found[0]  # any other backslash stays, as regular expressions need
+        return found[3] or _VARIABLE.sub(expanded, re.sub(r'\\([\\"])', r"\1", found[2] or ""))
 
     return _PIECE.sub(piece, word)
 

@@ -1,7 +1,8 @@
 """Finds Traefik's services, and selects what applies to one: its servers, its transport, and the middlewares of its router."""
 
 from collections.abc import Iterator
-from itertools import product
+from functools import partial
+from itertools import islice, product
 from pathlib import Path
 
 from simulator.engine.words import N_
@@ -10,17 +11,20 @@ from simulator.importers.proxies import redaction
 from simulator.importers.proxies.go_proxies import add_address
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED
+from simulator.importers.proxies.routing import Choice, Request, Route, Unevaluated
 from simulator.importers.proxies.selection import Original, Selection, Words, choose
 from simulator.importers.proxies.source import syntax_error
 from simulator.importers.proxies.traefik import document, vocabulary
+from simulator.importers.proxies.traefik.routers import get_service, redirects_to_https
 from simulator.importers.proxies.traefik.routes import Middleware, describe_requests, describe_transport, find_check_host
+from simulator.importers.proxies.traefik.routing import Routing
 from simulator.importers.proxies.traefik.services import MAX_DEPTH, MAX_REFERENCES, Leaf, Resolution, children, named, record
 from simulator.importers.proxies.tree import Value
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Scope
 
 _SECTIONS = ("routers", "services", "middlewares", "serverstransports")
-_ROUTERS_COMPARED = 50
+_ROUTERS_COMPARED, _OTHERS_LISTED = 50, 20
 _STATIC = "tls udp global api log accesslog metrics ping tracing providers certificatesresolvers experimental core entrypoints"
 
 
@@ -33,6 +37,22 @@ class Configuration:
         for protocol in ("http", "tcp"):
             for name, service in self._root.at(protocol, "services").fields.items():
                 self._services[f"{name}@tcp" if name in self._services else name] = protocol, service
+        self._parents = {protocol: _list_parents(self._root.at(protocol, "services")) for protocol in ("http", "tcp")}
+        self._routers: dict[tuple[str, str], list[Value]] = {}
+        for protocol in ("http", "tcp"):
+            for router in self._root.at(protocol, "routers").fields.values():
+                self._routers.setdefault((protocol, get_service(router)), []).append(router)
+        self._routing = Routing(self._root, self._find_pools())
+
+    def _find_pools(self) -> dict[tuple[str, str], str]:
+        """The services that have servers, or pass requests to one that has."""
+        own = {(protocol, name.removesuffix("@tcp")): name for name, (protocol, _) in self._services.items()}
+        pools = {}
+        for protocol, parents in self._parents.items():
+            services = self._root.at(protocol, "services").fields
+            balancers = [name for name, service in services.items() if service.at("loadBalancer", "servers").listed()]
+            pools |= {(protocol, name): own[protocol, name.removesuffix("@tcp")] for name in find_reachable(balancers, parents)}
+        return pools
 
     def names(self) -> list[str]:
         """The services. Raises Mistake if there is none."""
@@ -40,10 +60,21 @@ class Configuration:
             raise Mistake("file", N_("This Traefik configuration has no HTTP or TCP services. Use the file that defines them."))
         return list(self._services)
 
-    def select(self, wanted: str | None) -> Selection:
-        """What applies to one service. Those that only other services use need not be told apart from it."""
-        inner = {child for _, service in self._services.values() for child in children(service)}
-        name = choose(self.names(), wanted, {name for name in self._services if name.removesuffix("@tcp") not in inner})
+    def list_routes(self) -> list[Route]:
+        """The routers that lead to servers."""
+        return self._routing.list_routes()
+
+    def choose_route(self, request: Request) -> Choice:
+        """As Traefik would."""
+        return self._routing.choose_route(request)
+
+    def list_unevaluated(self) -> list[Unevaluated]:
+        """The rules that can leave a choice open."""
+        return self._routing.list_unevaluated()
+
+    def select(self, wanted: str | None, position: int | None = None) -> Selection:
+        """What applies to one service, with the middlewares of one of its routers."""
+        name = wanted if wanted in self._services else choose(self.names(), wanted, self._routing.routers)
         protocol, service = self._services[name]
         section = self._root.at(protocol)
         resolution = Resolution(section.at("services"))
@@ -51,20 +82,13 @@ class Configuration:
         selector = _Selector(section, Selection(name, findings=resolution.findings))
         selector.add("process", [protocol, self._format], section)
         selector.add_balancers(resolution.leaves)
-        routers, middlewares = selector.add_routers(name.removesuffix("@tcp"), resolution.middlewares)
+        routers, middlewares = selector.add_routers(self._list_routers(name, position), resolution.middlewares)
         if protocol == "tcp":
             selector.note("tcp", "upgrades", service)
         for leaf in resolution.leaves[:1] if protocol == "http" else ():
             self._describe(selector.selection, leaf.balancer, routers, middlewares)
         selector.selection.label = redaction.identifier(name, selector.selection.logged_as)
-        used = set(map(id, resolution.visited))
-        for _, other in self._services.values():
-            if id(other) not in used:
-                selector.note(f"services {OMITTED}", "other_upstream", other)
-        members = {other.removesuffix("@tcp") for other, (_, value) in self._services.items() if id(value) in used and other != name}
-        for router in section.at("routers").fields.values():
-            if router.at("service").text.removesuffix("@file") in members:
-                selector.note(f"routers {OMITTED}", "direct_route", router)
+        self._note_others(selector, protocol, resolution)
         for key, value in self._root.fields.items():
             if key.lower() not in ("http", "tcp"):
                 selector.note(f"{vocabulary.path_of('', key)} {OMITTED}", _static_reason(key.lower(), value), value)
@@ -72,6 +96,27 @@ class Configuration:
             if key.lower() not in _SECTIONS:
                 selector.note(f"{vocabulary.path_of(f'{protocol}.', key)} {OMITTED}", "unknown", value)
         return selector.selection
+
+    def _list_routers(self, name: str, position: int | None) -> list[Value]:
+        """Those that pass requests to a service, directly or not, with the simulated one first.
+
+        Unless a position is given, that one takes the most requests, as far as the file tells.
+        """
+        protocol, own = self._services[name][0], self._routing.routers.get(name, [])
+        users = find_reachable([name.removesuffix("@tcp")], self._parents[protocol])
+        routers = sorted((router for user in users for router in self._routers.get((protocol, user), ())), key=lambda router: router.line)
+        if not own:
+            return sorted(routers, key=partial(redirects_to_https, self._root.at(protocol)))
+        main = min(own, key=lambda router: router.route.kind if router.route else 0) if position is None else own[position]
+        return [main.value, *(router for router in routers if router is not main.value)]
+
+    def _note_others(self, selector: "_Selector", protocol: str, resolution: Resolution) -> None:
+        used = set(map(id, resolution.visited))
+        for other in islice((other for _, other in self._services.values() if id(other) not in used), _OTHERS_LISTED):
+            selector.note(f"services {OMITTED}", "other_upstream", other)
+        for member in dict.fromkeys(resolution.members):
+            for router in self._routers.get((protocol, member), ()):
+                selector.note(f"routers {OMITTED}", "direct_route", router)
 
     def _describe(self, selection: Selection, balancer: Value, routers: list[Value], middlewares: list[Middleware]) -> None:
         selection.host = find_check_host(balancer, routers, middlewares)
@@ -149,15 +194,9 @@ class _Selector:
                 own += [f"{name}={value.raw}"] * bool(value.raw)
         self.add("pool", words, server, own)
 
-    def add_routers(self, service: str, own_lists: list[Value]) -> tuple[list[Value], list[Middleware]]:
-        """Returns the routers that pass requests to the service, the simulated one first, and the middlewares on their way.
-
-        The simulated one takes the most requests, as far as the file tells: it neither redirects nor selects paths.
-        """
-        users = _users(self._section.at("services"), service)
-        routers = [each for each in self._section.at("routers").fields.values() if each.at("service").text.removesuffix("@file") in users]
-        main = min(routers, key=lambda router: (self._redirects(router), _selects_paths(router.at("rule").text)), default=None)
-        others = [router for router in routers if router is not main]
+    def add_routers(self, routers: list[Value], own_lists: list[Value]) -> tuple[list[Value], list[Middleware]]:
+        """The first is simulated. Returns those that pass requests to the service, and the middlewares on their way."""
+        main, others = next(iter(routers), None), routers[1:]
         if main is None:
             self.selection.findings.append(finding("routers", "no_router"))
         else:
@@ -170,7 +209,7 @@ class _Selector:
         kinds: set[str] = set()
         for name, kind, value in middlewares:
             self._add_middleware(name, kind, value, kinds)
-        others = [router for router in others if not self._redirects(router)]
+        others = [router for router in others if not redirects_to_https(self._section, router)]
         for router in others[:_ROUTERS_COMPARED]:
             middlewares += self._add_sibling(router, of_main)
         for router, kind in product(others[_ROUTERS_COMPARED:][:1], vocabulary.SIMULATED_MIDDLEWARES):
@@ -186,8 +225,10 @@ class _Selector:
         names = main.at("middlewares").names()
         for other in others:
             reason = "same_route" if other.at("middlewares").names() == names else "other_route"
-            self.note(f"routers {OMITTED}", "redirecting_route" if self._redirects(other) else reason, other, line=main.line)
-        if self._redirects(main):
+            self.note(
+                f"routers {OMITTED}", "redirecting_route" if redirects_to_https(self._section, other) else reason, other, line=main.line
+            )
+        if redirects_to_https(self._section, main):
             self.note(f"routers {OMITTED}", "only_redirects", main)
 
     def _add_sibling(self, router: Value, of_main: list[Middleware]) -> list[Middleware]:
@@ -202,14 +243,6 @@ class _Selector:
             if is_unread or own != simulated:
                 self.note(kind, "other_middleware", router)
         return middlewares
-
-    def _redirects(self, router: Value) -> bool:
-        """A router for plain HTTP that only sends clients to HTTPS."""
-        section = self._section.at("middlewares")
-        found = (named(section, name) for name in router.at("middlewares").names())
-        on_plain_port = any(name in ("web", "http") for name in router.at("entryPoints").names())
-        is_plain = router.get("tls") is None or (on_plain_port and len(router.at("entryPoints").names()) == 1)
-        return is_plain and any(middleware and middleware.get("redirectScheme") for middleware in found)
 
     def _middlewares(self, listed: Value, depth: int) -> Iterator[Middleware]:
         """Those of a list, with chains expanded."""
@@ -264,14 +297,10 @@ def _harmless(words: Words) -> str | None:
     return reason if reason in ("minor", "check_content") else None
 
 
-def _selects_paths(rule: str) -> bool:
-    return "Path" in rule.replace("PathPrefix(`/`)", "")
-
-
-def _users(services: Value, name: str) -> set[str]:
-    """A service and those that pass requests to it."""
+def _list_parents(services: Value) -> dict[str, list[str]]:
+    """For each service, those that pass requests to it."""
     parents: dict[str, list[str]] = {}
     for parent, service in services.fields.items():
         for child in children(service):
             parents.setdefault(child, []).append(parent)
-    return find_reachable([name], parents)
+    return parents

@@ -47,13 +47,14 @@ def children(service: Value) -> list[str]:
 
 @dataclass
 class Resolution:
-    """`middlewares`: the lists that services have of their own."""
+    """`middlewares`: the lists that services have of their own. `members`: the names of the services below the first."""
 
     services: Value
     leaves: list[Leaf] = field(default_factory=list)
     middlewares: list[Value] = field(default_factory=list)
     findings: list[Finding] = field(default_factory=list)
     visited: list[Value] = field(default_factory=list)
+    members: list[str] = field(default_factory=list)
 
     def add(self, service: Value, share: float = 1, is_backup: bool = False, depth: int = 0) -> None:
         """Add the load balancers below a service."""
@@ -69,6 +70,7 @@ class Resolution:
             elif kind:
                 for reference, part, is_fallback in self._parts(kind, value):
                     if child := named(self.services, reference.text):
+                        self.members.append(reference.text.removesuffix("@file"))
                         self.add(child, share * part, is_backup or is_fallback, depth + 1)
                     else:
                         self._note(f"{kind} {OMITTED}", "defined_elsewhere", reference)

@@ -1,0 +1,208 @@
+"""The routes of an HAProxy configuration, and the one that a request takes."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache, lru_cache
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.haproxy.conditions import Acls, Requirement
+from simulator.importers.proxies.haproxy.frontends import Frontend, Switch, Trace
+from simulator.importers.proxies.haproxy.naming import classify, name_route
+from simulator.importers.proxies.haproxy.rules import REQUEST_FIELDS, Passage, RequestRules, split_condition
+from simulator.importers.proxies.haproxy.samples import Format, Samples, State
+from simulator.importers.proxies.haproxy.syntax import Section
+from simulator.importers.proxies.routing import Choice, Kind, Request, Route, Unevaluated
+from simulator.importers.proxies.rule_table import CACHE_SIZE, Texts
+from simulator.scenarios.mistake import Mistake
+
+_ANY_REQUEST = Request("", "", "")
+_UNKNOWN_STATE: State = dict.fromkeys(REQUEST_FIELDS)
+_MAX_COMPARISONS = 200_000
+
+
+class Way(NamedTuple):
+    """A route with its frontend and its rule. required: the ACLs that its requests may have to meet."""
+
+    route: Route
+    frontend: Section
+    switch: Switch
+    required: list[Requirement]
+
+
+class Routing:
+    """`pools`: the sections that have servers. `ways`: the routes of each pool, without those that no request can take."""
+
+    def __init__(self, sections: Sequence[Section], pools: Mapping[str, Section], samples: Samples) -> None:
+        self._samples, self._comparisons = samples, 0
+        self._backends = {section.name: section for section in sections if section.kind in ("backend", "listen")}
+        self._find_rules = cache(self._parse_rules)
+        self._pools = {name for name in pools if not _is_disabled(pools[name]) and self._find_rules(name).run(_UNKNOWN_STATE)[0]}
+        accepting = [section for section in sections if section.kind in ("frontend", "listen") and not _is_disabled(section)]
+        self.ways: dict[str, list[Way]] = {}
+        self._routes: dict[tuple[Frontend, int], dict[str, Route]] = {}
+        self._frontends: list[Frontend] = []
+        self._compare(sum(len(defaults.lines) for section in accepting for defaults in section.with_defaults()[:-1]) // 10)
+        for section in accepting:
+            self._add_frontend(Frontend(section, samples))
+        self._frontends = [frontend for frontend in self._frontends if frontend.may_get_http] or self._frontends
+        self._decide_cached = lru_cache(CACHE_SIZE)(self._decide)
+        self._unevaluated = sorted(self._find_unevaluated(), key=lambda rule: rule.line)
+
+    def list_routes(self) -> list[Route]:
+        """All of them, in the order of the file."""
+        return sorted((way.route for ways in self.ways.values() for way in ways), key=lambda route: route.line)
+
+    def list_unevaluated(self) -> list[Unevaluated]:
+        """The rules that can leave a choice open."""
+        return list(self._unevaluated)
+
+    def choose_route(self, request: Request) -> Choice:
+        """A request does not show its port, so it is followed from each listener."""
+        traced = [frontend.trace(request, listener) for frontend in self._frontends for listener in frontend.listeners]
+        choice, passed = self._decide_cached(tuple(trace for trace, _ in traced))
+        if len(choice.routes) != 1 or not self._find_rules(choice.routes[0].pool).rules:
+            return choice
+        rules = self._find_rules(choice.routes[0].pool)
+        is_listen = self._backends[choice.routes[0].pool].header.number == choice.routes[0].line
+        return choice if is_listen else _pass_backend(choice, [rules.run(traced[index][1] or _UNKNOWN_STATE) for index in passed])
+
+    def _parse_rules(self, backend: str) -> RequestRules:
+        lines = self._backends[backend].list_all_lines()
+        lines = [line for line in lines if line.words[0] != "monitor-uri" and line.words[1:2] not in (["connection"], ["session"])]
+        return RequestRules(lines, Acls(lines, self._samples), self._samples, REQUEST_FIELDS)
+
+    def _compare(self, count: int) -> None:
+        """Limits the work that grows with the product of two numbers."""
+        self._comparisons += count
+        if self._comparisons > _MAX_COMPARISONS:
+            raise Mistake("file", N_("The configuration is too large."), status=413)
+
+    def _add_frontend(self, frontend: Frontend) -> None:
+        """One without any route, such as for statistics or redirects, is left out."""
+        traces = [frontend.trace(_ANY_REQUEST, listener)[0] for listener in frontend.listeners]
+        reached = sorted({number for trace in traces for number, _ in self._follow(trace) if number is not None})
+        for number in reached:
+            self._routes[frontend, number] = {way.route.pool: way.route for way in self._add_ways(frontend, frontend.switches[number])}
+        if any(self._routes[frontend, number] for number in reached):
+            self._frontends.append(frontend)
+
+    def _add_ways(self, frontend: Frontend, switch: Switch) -> Iterator[Way]:
+        written = split_condition(switch.line.words[2:])[1]
+        alternatives = frontend.acls.list_required(written)
+        name, kind = name_route(alternatives, written), classify(alternatives)
+        if switch.is_default and frontend.is_tcp:
+            name = frontend.section.name
+        for pool, keys in (self._list_meant(switch.computed) if switch.computed else {switch.line.words[1]: []}).items():
+            if pool in self._pools:
+                ways = self.ways.setdefault(pool, [])
+                own_name, own_kind = _describe_keys(keys) if keys else (pool if switch.computed and not written else name, kind)
+                route = Route(pool, len(ways), own_name, own_kind, "", switch.line.number)
+                ways.append(Way(route, frontend.section, switch, [each for required in alternatives for each in required]))
+                yield ways[-1]
+
+    def _list_meant(self, name: Format) -> dict[str, list[str]]:
+        """The backends that a computed name may stand for, each with the keys of the map that lead to it."""
+        sample, first, last = name.samples[0] if len(name.samples) == 1 else None, name.texts[0], name.texts[-1]
+        self._compare(len(sample.table.entries if sample and sample.table else self._backends))
+        if sample is None or sample.table is None:
+            return {backend: [] for backend in self._backends if backend.startswith(first) and backend.endswith(last)}
+        meant: dict[str, list[str]] = {first + value + last: [] for value in (*sample.default, "")}
+        for key, value in sample.table.entries:
+            meant.setdefault(first + value + last, []).append(key)
+        return meant
+
+    def _follow(self, trace: Trace) -> Iterator[tuple[int | None, Texts]]:
+        """Each rule that may choose the backend, with its name if known, and None if no rule may.
+
+        If a computed name is not that of a backend, HAProxy skips to the default.
+        """
+        if trace.matches is None:
+            return
+        switches, computed = trace.frontend.switches, dict(trace.names)
+        numbers = [*trace.matches.possible, trace.matches.certain]
+        falls_back = False
+        for number in numbers:
+            names = None if number is None else computed.get(number, (switches[number].line.words[1],))
+            is_missing = number in computed and not (names and names[0] in self._backends)
+            falls_back |= is_missing
+            if not (is_missing and names):
+                yield number, names
+        if falls_back:
+            yield from ((number, (switches[number].line.words[1],)) for number in trace.frontend.defaults)
+            if not trace.frontend.has_default:
+                yield None, None
+
+    def _decide(self, traces: tuple[Trace, ...]) -> tuple[Choice, list[int]]:
+        """Also returns the numbers of the traces that reach a pool.
+
+        A listener that has no route for the request, or sends it to HTTPS, counts only if no other passes it on.
+        """
+        choices = [self._decide_trace(trace) for trace in traces]
+        passed = [index for index, choice in enumerate(choices) if choice.routes]
+        routes = {route for choice in choices for route in choice.routes}
+        causes = {cause for choice in choices for cause in choice.unevaluated}
+        if len({choice[:2] for choice in choices if choice.routes or choice.may_answer}) > 1:
+            causes.update(map(_name_listeners, (trace.frontend for trace in traces)))
+        may_answer = not routes or any(choice.may_answer for choice in choices)
+        if len(routes) > 1:
+            answering = [rule for pool in {route.pool for route in routes} for rule in self._find_rules(pool).rules if rule.may_answer]
+            may_answer |= bool(answering)
+        return _build_choice(routes, may_answer, causes), passed
+
+    def _decide_trace(self, trace: Trace) -> Choice:
+        """Empty if this listener does not serve the request."""
+        routes: set[Route] = set()
+        causes = set(trace.passage.causes)
+        may_answer, may_miss = trace.passage.may_answer, trace.passage.may_redirect_to_https
+        computed = dict(trace.names)
+        for number, names in self._follow(trace):
+            if number is None:
+                may_miss = True
+                continue
+            switch, known = trace.frontend.switches[number], self._routes.get((trace.frontend, number), {})
+            routes.update(known.values() if names is None else [known[names[0]]] if names[0] in known else [])
+            may_answer |= not self._pools.issuperset(names or self._list_possible(switch))
+            if (trace.matches and number != trace.matches.certain) or computed.get(number, ()) is None:
+                causes |= switch.causes
+        return Choice(tuple(sorted(routes)), may_answer or (may_miss and bool(routes)), tuple(causes))
+
+    def _list_possible(self, switch: Switch) -> list[str]:
+        """The backends without servers that a computed name may stand for."""
+        first, last = (switch.computed.texts[0], switch.computed.texts[-1]) if switch.computed else ("", "")
+        return [name for name in self._backends.keys() - self._pools if name.startswith(first) and name.endswith(last)]
+
+    def _find_unevaluated(self) -> set[Unevaluated]:
+        sections = [*(frontend.rules for frontend in self._frontends), *map(self._find_rules, self.ways)]
+        causes = {cause for rules in sections for rule in rules.rules if rule.effect != "change" for cause in rule.causes}
+        causes.update(cause for frontend in self._frontends for switch in frontend.switches for cause in switch.causes)
+        if sum(len(frontend.listeners) for frontend in self._frontends) > 1:
+            causes.update(map(_name_listeners, self._frontends))
+        return causes
+
+
+def _is_disabled(section: Section) -> bool:
+    states = [line.words[0] for each in section.with_defaults() for line in each.lines if line.words in (["enabled"], ["disabled"])]
+    return states[-1:] == ["disabled"]
+
+
+def _name_listeners(frontend: Frontend) -> Unevaluated:
+    return Unevaluated("bind", "", frontend.bind_line)
+
+
+def _describe_keys(keys: list[str]) -> tuple[str, Kind]:
+    """The name and the kind of the route for these keys of a map."""
+    alternatives = [[Requirement("path" if key.startswith("/") else "hdr(host)", "beg", False, [], [key], 0)] for key in keys]
+    return name_route(alternatives, []), classify(alternatives)
+
+
+def _pass_backend(choice: Choice, results: list[tuple[State | None, Passage]]) -> Choice:
+    """The choice after the rules of its only backend, which the request may reach from several listeners."""
+    reaches_server = any(state for state, _ in results)
+    may_answer = any(passage.may_answer or (passage.may_redirect_to_https and state) for state, passage in results)
+    causes = {*choice.unevaluated, *(cause for _, passage in results for cause in passage.causes)}
+    return _build_choice(choice.routes if reaches_server else (), choice.may_answer or bool(may_answer) or not reaches_server, causes)
+
+
+def _build_choice(routes: Iterable[Route], may_answer: bool, causes: Iterable[Unevaluated]) -> Choice:
+    choice = Choice(tuple(sorted(routes, key=lambda route: (route.line, route.pool))), may_answer)
+    return choice if choice.is_decided else choice._replace(unevaluated=tuple(sorted(causes, key=lambda cause: cause.line)))

@@ -1,0 +1,147 @@
+"""The routes of a Traefik configuration, and the one that a request takes. Source: pkg/server/router and pkg/muxer."""
+
+import posixpath
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache, partial
+from urllib.parse import parse_qsl, unquote
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.matching import split_host
+from simulator.importers.proxies.routing import Choice, Request, Route, Unevaluated
+from simulator.importers.proxies.rule_table import CACHE_SIZE, Group, Matches, RuleTable, Texts, list_tests
+from simulator.importers.proxies.traefik.routers import Router, RouterReader
+from simulator.importers.proxies.traefik.rules import OPEN
+from simulator.importers.proxies.tree import Value
+from simulator.scenarios.mistake import Mistake
+
+_RESERVED = re.compile(r"%(?:2[13-9A-CF]|3[ABDF]|40|5[B-D]|00)", re.I)
+_MAX_ENTRIES = 200_000
+
+
+class _Listener:
+    """The routers of one entry point, with or without TLS, by priority. The order among equal priorities is not defined."""
+
+    def __init__(self, routers: Sequence[Router]) -> None:
+        self.has_tls = routers[0].has_tls
+        tiers: dict[float, list[Router]] = {}
+        for router in sorted(routers, key=lambda router: -router.priority):
+            tiers.setdefault(router.priority, []).append(router)
+        # Each router is only possible. Its tier follows as a whole, and ends the search if any of them surely matches.
+        self._entries = [entry for tier in tiers.values() for entry in (*tier, None)]
+        self.table = RuleTable[str](
+            [
+                condition
+                for tier in tiers.values()
+                for condition in (*(Group("all", [each.condition, OPEN]) for each in tier), Group("any", [each.condition for each in tier]))
+            ]
+        )
+
+    def list_routers(self, matches: Matches) -> list[Router]:
+        """Those that may get the request."""
+        return [router for number in matches.possible if (router := self._entries[number])]
+
+
+class Routing:
+    """`pools`: the name of each service that has servers, by its protocol and its name there. `routers`: those of each pool's routes."""
+
+    def __init__(self, root: Value, pools: Mapping[tuple[str, str], str]) -> None:
+        reader = RouterReader(root, pools)
+        self._all = [*reader.read("http"), *reader.read("tcp")]
+        self.routers: dict[str, list[Router]] = {}
+        for router in self._all:
+            if router.route:
+                self.routers.setdefault(router.route.pool, []).append(router)
+        self._listeners = [_Listener(routers) for routers in _group_routers(self._all)]
+        self._decide_cached = lru_cache(CACHE_SIZE)(self._decide)
+
+    def list_routes(self) -> list[Route]:
+        """All of them, in the order of the file."""
+        return sorted((router.route for router in self._all if router.route), key=lambda route: route.line)
+
+    def list_unevaluated(self) -> list[Unevaluated]:
+        """The rules that can leave a choice open."""
+        causes = {cause for router in self._all for cause in (*router.causes, *router.doubts)}
+        return sorted(causes, key=lambda cause: cause.line)
+
+    def choose_route(self, request: Request) -> Choice:
+        """A request does not show its entry point, so it is followed from each."""
+        paths = _list_paths(request.target.partition("?")[0])
+        found = tuple((listener, listener.table.match(partial(_read, request, path))) for listener in self._listeners for path in paths)
+        choice, routers = self._decide_cached(found)
+        if len(choice.routes) == 1 and any(router.redirects for router in routers):
+            choice = _pass_redirects(choice, routers, request)
+        if choice.routes and len(paths) > 1:  # some releases reject such a path
+            choice = choice._replace(may_answer=choice.may_answer or bool(_RESERVED.search(request.target.partition("?")[0])))
+        return choice
+
+    def _decide(self, found: tuple[tuple[_Listener, Matches], ...]) -> tuple[Choice, list[Router]]:
+        """An entry point that has no router for the request, or sends it to HTTPS, counts only if no other passes it on."""
+        routers: dict[Router, None] = {}
+        may_answer = False
+        for listener, matches in found:
+            possible = listener.list_routers(matches)
+            routers |= dict.fromkeys(router for router in possible if not router.only_to_https)
+            may_miss = matches.certain is None or any(router.only_to_https for router in possible)
+            may_answer |= may_miss and any(router.route for router in possible)
+        routes = sorted((router.route for router in routers if router.route), key=lambda route: route.line)
+        may_answer |= not routes or any(not router.route or router.doubts or (router.redirects and routes[1:]) for router in routers)
+        causes = {cause for router in routers for cause in (*router.causes, *router.doubts)}
+        choice = Choice(tuple(routes), may_answer)
+        return choice if choice.is_decided else choice._replace(unevaluated=tuple(sorted(causes))), [each for each in routers if each.route]
+
+
+def _group_routers(routers: Sequence[Router]) -> Iterator[list[Router]]:
+    """By entry point, protocol and TLS. A TCP router for all connections to a port of its own gets no HTTP requests."""
+    web = {name for router in routers if not router.is_tcp for name in router.value.at("entryPoints").names()}
+    has_http = any(router.route and not router.is_tcp for router in routers)
+    points = {name for router in routers for name in router.value.at("entryPoints").names()}
+    groups: dict[tuple[str, bool, bool], list[Router]] = {}
+    count = 0
+    for router in routers:
+        own = router.value.at("entryPoints").names()
+        takes_all = router.is_tcp and not any(test.subjects for test in list_tests(router.condition))
+        names = [name for name in own if name in web or not (takes_all and has_http)] if own else sorted(points) or [""]
+        count += len(names)
+        if count > _MAX_ENTRIES:
+            raise Mistake("file", N_("The configuration is too large."), status=413)
+        for name in names:
+            groups.setdefault((name, router.is_tcp, router.has_tls), []).append(router)
+    return map(list, dict.fromkeys(map(tuple, groups.values())))
+
+
+def _list_paths(path: str) -> list[Texts]:
+    """The forms in which releases match a path: newer ones resolve its dots and slashes, and leave reserved characters encoded."""
+    if not path.startswith("/"):
+        return [None]
+    if not re.search(r"%|//|/\.", path):
+        return [(path,)]
+    decoded = [unquote(path), unquote(_RESERVED.sub(lambda found: f"%25{found[0][1:].upper()}", path))]
+    cleaned = ["/" + posixpath.normpath(each).lstrip("/") for each in decoded]
+    ends = [each + "/" * (path.endswith("/") and each != "/") for each in cleaned]
+    return [(each,) for each in dict.fromkeys([*decoded, *ends])]
+
+
+def _read(request: Request, path: Texts, subject: str) -> Texts:
+    if subject == "path":
+        return path
+    if subject == "host":
+        return (split_host(request.host)[0],) if request.host else None
+    if subject == "method":
+        return (request.method,) if request.method else None
+    pairs = parse_qsl(request.target.partition("?")[2].replace(";", "&"), keep_blank_values=True)
+    values = tuple(value for key, value in pairs if key == subject[1:])
+    return values if subject.startswith("?") else values[:1]
+
+
+def _pass_redirects(choice: Choice, routers: Sequence[Router], request: Request) -> Choice:
+    """redirectRegex is matched against the URL. Its scheme is known only if the router asks for TLS."""
+    router = routers[0]
+    if not request.host:
+        return choice._replace(may_answer=True)
+    schemes = ["https"] if router.has_tls else ["http", "https"]
+    matched = [[place for search, place in router.redirects if search(f"{scheme}://{request.host}{request.target}")] for scheme in schemes]
+    if all(matched):
+        return Choice(may_answer=True)
+    places = tuple(place for places in matched for place in places)
+    return choice._replace(may_answer=True, unevaluated=choice.unevaluated + places) if places else choice
