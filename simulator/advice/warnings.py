@@ -6,6 +6,7 @@ from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING, NotRequired, TypedDict
 
 from simulator.advice.imported import import_rows, import_warnings
+from simulator.advice.pools import warn_of_pools
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.rendering.told import said
@@ -87,7 +88,7 @@ def scenario_warnings(document: ScenarioDocument, used: Collection[str] = ()) ->
         return setup_warnings(document, used)
     from simulator.importers import proxies
 
-    return list(dict.fromkeys([*proxies.warnings_of(document), *setup_warnings(document, used)]))
+    return list(dict.fromkeys([*warn_of_pools(document), *proxies.warnings_of(document), *setup_warnings(document, used)]))
 
 
 def change_warnings(changes: Changes | None) -> list[Phrase]:

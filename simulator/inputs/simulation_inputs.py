@@ -21,6 +21,8 @@ from simulator.inputs.wrong_files import explain_failure, reject_other_kind
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.files import builtin_files
+from simulator.scenarios.pool_documents import join_pools, list_pools, read_pool
+from simulator.scenarios.pools import Pools
 from simulator.scenarios.slo_text import parse_slo
 from simulator.scenarios.spelling import did_you_mean
 
@@ -89,7 +91,26 @@ def read_inputs(options: Options) -> Inputs:
 
 
 def combined(options: Options, base: Inputs | None, log: logs.Recording | None, setup: proxies.ProxySetup | None) -> Inputs:
-    """`base` with the log, the proxy's setup and the changes in `options` applied. The files that `options` names are not read."""
+    """`base` with the log, the proxy's setup and the changes in `options` applied. The files that `options` names are not read.
+
+    The changes apply to every pool of a configuration. A scenario's traffic is that of the first.
+    """
+    inputs = _combine_pool(options, base, log, setup)
+    if setup and setup.survey:
+        others = [_combine_pool(options, None, None, pool) for pool in setup.list_pools() if pool.upstream != setup.upstream]
+        rest = Pools(skipped=setup.survey.list_skipped())
+    elif base and base.document.pools and not setup:
+        rest = base.document.pools
+        if not (options.pairs or options.servers or options.objective or options.preset):
+            return replace(inputs, document=inputs.document.model_copy(update={"pools": rest}))
+        others = [_combine_pool(options, Inputs(read_pool(pool)), None, None) for pool in rest.others]
+    else:
+        return inputs
+    pools = [list_pools(each.document)[0] for each in (inputs, *others)]
+    return replace(inputs, document=parse(dict(join_pools(pools, rest.requests, rest.skipped))))
+
+
+def _combine_pool(options: Options, base: Inputs | None, log: logs.Recording | None, setup: proxies.ProxySetup | None) -> Inputs:
     document = base.document if base else None
     if log and document is None:
         from simulator.importers.logs import replay

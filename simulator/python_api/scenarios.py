@@ -24,6 +24,7 @@ from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.pool_documents import list_recordings
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.spelling import did_you_mean
 
@@ -180,7 +181,7 @@ def variable(scenario: Scenario) -> Scenario:
 
 def find_recordings(loaded: Scenario, *documents: ScenarioDocument) -> "dict[str, Recording]":
     """Those of its recordings that `documents` replay. No other is sent to a server."""
-    keys = sorted({key for document in documents for key in document.recordings()})
+    keys = sorted({key for document in documents for key in list_recordings(document)})
     for key in keys:
         if key not in loaded.recordings:
             raise DistvizError(f"The recording {key} is not loaded. Pass its log: load_scenario(scenario, log=read_log(path)).", "scenario")

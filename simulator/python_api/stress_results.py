@@ -110,7 +110,7 @@ def format_value(cell: StressCell, measure: str) -> str:
 
 
 def list_own_failures(result: StressResult) -> Iterator[tuple[StressRow, StressTest, StressCell]]:
-    """The cells of the user's setup that miss the SLO. Every row of a diagram is the user's."""
+    """The cells of the user's setup that miss the SLO. Every component or pool is the user's."""
     for row in result.rows:
-        if row.is_own or result.subject == "components":
+        if row.is_own or result.subject != "strategies":
             yield from ((row, test, cell) for test, cell in zip(result.tests, row.cells, strict=True) if cell.state in ("near", "fail"))

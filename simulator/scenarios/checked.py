@@ -15,6 +15,8 @@ from simulator.scenarios.spelling import similar
 from simulator.scenarios.wants import at, chosen, member, one_of, schema_of, tags, wants
 
 MAX_BYTES = 512 * 1024
+MAX_POOLS_BYTES = 16 << 20
+"""For a scenario with the other pools of its proxy. Each of those is within MAX_BYTES."""
 MAX_DEPTH = 32
 NOT_TEXT = re.compile(r"[\x00\ud800-\udfff]")
 
@@ -29,13 +31,16 @@ def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
     if not isinstance(raw, dict):
         raise Mistake(prefix, N_("The document must be a JSON object."))
     tree = _tidied(raw, (prefix,) if prefix else (), 0)
-    if len(json.dumps(tree)) > MAX_BYTES:
-        raise _too_large()
+    if len(json.dumps(_without_pools(tree))) > MAX_BYTES:
+        raise _too_large(MAX_BYTES)
+    if "pools" in tree and len(json.dumps(tree)) > MAX_POOLS_BYTES:
+        raise _too_large(MAX_POOLS_BYTES)
     return tree
 
 
 def check_stored_size(document: dict) -> None:
     """Mistake (413) if `document`, with its defaults filled in, could be stored but not read again by `loaded`."""
+    document = _without_pools(document)
     if len(json.dumps(document)) > MAX_BYTES and (size := len(json.dumps(_tidied(document, (), 0)))) > MAX_BYTES:
         sentence = N_("With all defaults filled in, the document is {size:,} kB; the limit is {most} kB.")
         raise Mistake("", Phrase(sentence, size=-(-size // 1024), most=MAX_BYTES // 1024), status=413)
@@ -60,8 +65,9 @@ def dotted(path, prefix: str = "") -> str:
 
 
 def _decoded(raw):
-    if len(raw) > MAX_BYTES:
-        raise _too_large()
+    most = MAX_POOLS_BYTES if ('"pools"' if isinstance(raw, str) else b'"pools"') in raw else MAX_BYTES
+    if len(raw) > most:
+        raise _too_large(most)
     try:
         return json.loads(raw, object_pairs_hook=_without_twins)
     except Mistake:
@@ -84,8 +90,12 @@ def _without_twins(pairs: list[tuple]) -> dict:
     return result
 
 
-def _too_large() -> Mistake:
-    return Mistake("", Phrase(N_("The document must be at most {size} kB."), size=MAX_BYTES // 1024), status=413)
+def _without_pools(tree: dict) -> dict:
+    return tree | {"pools": None} if isinstance(tree.get("pools"), dict) else tree
+
+
+def _too_large(most: int) -> Mistake:
+    return Mistake("", Phrase(N_("The document must be at most {size} kB."), size=most // 1024), status=413)
 
 
 def _too_deep(path) -> Mistake:

@@ -16,6 +16,7 @@ from simulator.scenarios.content import (  # noqa: F401  some are only passed on
 from simulator.scenarios.import_report import ImportEntries
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.option_paths import wrong_choice
+from simulator.scenarios.pools import Pools
 from simulator.scenarios.positions import Positions
 from simulator.scenarios.proxy_origin import ProxyOrigin
 from simulator.scenarios.size import check_size
@@ -40,6 +41,7 @@ class ScenarioDocument(Part):
     `compare_by_default`: it was saved from a comparison, so its form begins with those lanes.
     `keep_beats` keeps the beats of a built-in Scenario although the setup differs from the one that they were written for.
     `proxy` describes the proxy configuration that the options were read from. `positions` places a diagram's components.
+    `pools` has the other pools of that configuration.
     `calibration` compares the latencies of a diagram, as it was imported, with those in its traces.
     `import_report` lists what became of each field of those traces, or of a Compose file or manifests.
     After `parse`, `config` is canonical: every default is spelled out, so equal set-ups are equal.
@@ -64,6 +66,7 @@ class ScenarioDocument(Part):
     beats: list[Beat] | None = Field(default=None, min_length=1, max_length=MAX_BEATS)
     keep_beats: bool | None = None
     proxy: ProxyOrigin | None = None
+    pools: Pools | None = None
     positions: Positions | None = None
     calibration: TraceCalibration | None = None
     import_report: ImportEntries | None = None
@@ -161,7 +164,7 @@ def configured(document: ScenarioDocument, config: dict) -> ScenarioDocument:
 
     A thousand cells of an experiment differ in their Configs alone, so nothing else is read again.
     """
-    return _configured(document.model_copy(update={"compare": None, "beats": None}), config, document.options)
+    return _configured(document.model_copy(update={"compare": None, "beats": None, "pools": None}), config, document.options)
 
 
 def _configured(document: ScenarioDocument, config: dict, before: BaseModel | None = None) -> ScenarioDocument:
@@ -193,8 +196,8 @@ def merged(config: dict, overrides: dict) -> dict:
 
 
 def bare(raw: dict[str, Any]) -> dict[str, Any]:
-    """A Scenario as JSON without what holds for it alone, and for nothing that is made from it: its lanes and its story."""
-    return {name: value for name, value in raw.items() if name not in ("compare", "compare_by_default", "beats", "keep_beats", "summary")}
+    """A Scenario as JSON without what holds for it alone, and for nothing that is made from it: its lanes, story and other pools."""
+    return {name: value for name, value in raw.items() if name not in ("compare", "compare_by_default", "beats", "keep_beats", "summary", "pools")}
 
 
 def with_config(document: ScenarioDocument, overrides: dict, prefix: str = "config") -> ScenarioDocument:

@@ -10,6 +10,7 @@ from simulator.scenarios.content import Part
 MAX_DIRECTIVES = 1500
 MAX_FINDINGS = 300
 MAX_WORDS = 40
+MAX_WORD = 200
 
 ProductKey = Literal["nginx", "haproxy", "envoy", "caddy", "traefik"]
 PRODUCT_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}
@@ -24,7 +25,7 @@ Fact = Literal["rate_per_s", "service_ms", "workers"]
 FACT_FLAGS: dict[Fact, str] = {"rate_per_s": "--rate", "service_ms": "--service-time", "workers": "--workers"}
 
 Status = Literal["used", "approximated", "ignored"]
-Word = Annotated[str, Field(min_length=1, max_length=200)]
+Word = Annotated[str, Field(min_length=1, max_length=MAX_WORD)]
 LineNumber = Annotated[int, Field(ge=1, le=100_000_000)]
 
 

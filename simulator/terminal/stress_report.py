@@ -39,7 +39,7 @@ def write_outcome(page: Page, result: StressResult) -> None:
     elif result.passed is None:
         page.verdict(Tone.WARNING, "Not passed: there is no verdict on your setup, so the exit code is 1.")
     else:
-        is_diagram = result.subject == "components"
+        is_diagram = result.subject != "strategies"
         titles = [f'"{test.title}"' + f" of {row.title}" * is_diagram for row, test, _cell in failures]
         page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(titles) or 'every test'}.")
 

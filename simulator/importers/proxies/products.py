@@ -23,6 +23,7 @@ from simulator.importers.proxies.nginx import selection as nginx_selection
 from simulator.importers.proxies.nginx import vocabulary as nginx_vocabulary
 from simulator.importers.proxies.nginx import writing as nginx_writing
 from simulator.importers.proxies.plan import Edit, Goal, Plan
+from simulator.importers.proxies.routing import Router
 from simulator.importers.proxies.selection import Original, Selection, Words
 from simulator.importers.proxies.traefik import edits as traefik_edits
 from simulator.importers.proxies.traefik import options as traefik_options
@@ -32,14 +33,14 @@ from simulator.importers.proxies.traefik import writing as traefik_writing
 from simulator.scenarios.proxy_origin import Directive, ProductKey
 
 
-class Configuration(Protocol):
+class Configuration(Router, Protocol):
     """A parsed file."""
 
     def names(self) -> list[str]:
         """Its upstreams. Raises Mistake if it has none."""
 
-    def select(self, wanted: str | None) -> Selection:
-        """What applies to one upstream. Raises Mistake if the user has to choose."""
+    def select(self, name: str, position: int | None = None, /) -> Selection:
+        """What applies to one upstream on its route at `position`, or else on the one likely to get most traffic. Raises Mistake."""
 
 
 class Product(NamedTuple):

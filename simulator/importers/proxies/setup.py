@@ -13,12 +13,10 @@ from simulator.importers.proxies.joined_files import Places, relocate_errors
 from simulator.importers.proxies.located import LocatedConfiguration
 from simulator.importers.proxies.nginx.outline import find_position
 from simulator.importers.proxies.nginx.selection import Configuration as NginxConfiguration
+from simulator.importers.proxies.pools import Survey, select, survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
-from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.redaction import ADDRESS
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
-from simulator.importers.proxies.role_checks import check_settings, find_role_checks
-from simulator.importers.proxies.selection import Selection
+from simulator.importers.proxies.selection import Selection, choose
 from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_in, text_of
 from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -35,14 +33,20 @@ _CADDY_IMPORT = re.compile(r"^import [^\s;]{0,200}[*/]", re.M)
 class ProxySetup:
     """It holds the user's own lines and addresses, so only `origin` may be stored. files: the content of each, by its path.
 
-    wanted: the upstream that the user named, if any.
+    wanted: the upstream that the user named, if any. survey: all pools of the configuration, unless one was named.
     """
 
     product: ProductKey
+    configuration: Configuration
     selection: Selection
     files: dict[str, bytes] = field(default_factory=dict)
     include_root: Path | None = None
     wanted: str | None = None
+    survey: Survey | None = None
+
+    def list_pools(self) -> "list[ProxySetup]":
+        """The setup of each pool in use, those likely to get most traffic first. Only this one if the user named it."""
+        return [replace(self, selection=selection) for selection in self.survey.used] if self.survey else [self]
 
     @property
     def included_paths(self) -> list[Path]:
@@ -63,16 +67,15 @@ class ProxySetup:
         """The setup with the settings of the NGINX route that gets most of the requests, which are counted by path. Raises Mistake."""
         if self.product != "nginx" or not requests or self.selection.places.parts:
             return self
-        configuration = parse_files(self.files, self.include_root)[1]
-        assert isinstance(configuration, NginxConfiguration)
-        return replace(self, selection=select(configuration, self.upstream, configuration.find_busiest(self.wanted, requests)))
+        assert isinstance(self.configuration, NginxConfiguration)
+        return replace(self, selection=select(self.configuration, self.upstream, self.configuration.find_busiest(self.upstream, requests)))
 
     def follow_origin(self, origin: ProxyOrigin) -> "ProxySetup":
         """The setup with the settings of the route that a scenario was imported with."""
         position = find_position(origin.directives)
         if position is None or position == find_position(self.selection.directives):
             return self
-        return replace(self, selection=select(parse_files(self.files, self.include_root)[1], self.upstream, position))
+        return replace(self, selection=select(self.configuration, self.upstream, position))
 
     def derive(self, clients: int = 0) -> Derived:
         """The options for a scenario with so many sources."""
@@ -106,12 +109,12 @@ class ProxySetup:
             addresses=tuple(address for _, address in active),
             log_formats=tuple(dict.fromkeys(self.selection.log_formats)),
             other_addresses=tuple(set(self.selection.others_logged_as) - set(self.selection.logged_as)),
-            is_only_pool=all(found.reason != "other_upstream" for found in self.selection.findings),
+            is_only_pool=len(self.configuration.names()) == 1,
         )
 
 
 def read(file: BinaryIO, filename: str, upstream: str | None = None, include_root: Path | None = None) -> ProxySetup:
-    """Read a configuration. Mistake has the field "upstream" if the user must choose one, otherwise "file".
+    """The setup of `upstream`, or else of the pool that is likely to get most traffic. Mistake has the field "upstream" or "file".
 
     include_root: the folder below which includes and imports are read. With None, as for uploads, the disk is never touched.
     The product is recognised by the content, not by `filename`.
@@ -122,18 +125,11 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
 def read_files(files: dict[str, bytes], upstream: str | None, include_root: Path | None) -> ProxySetup:
     """Like `read`, for the files of a folder or of an upload: see folders.py."""
     product, configuration = parse_files(files, include_root)
-    return ProxySetup(product, select(configuration, upstream), files, include_root, upstream)
-
-
-def select(configuration: Configuration, upstream: str | None, position: int | None = None) -> Selection:
-    """What applies to an upstream. position: that of one of its routes, which only NGINX lets the caller choose."""
-    selection = (
-        configuration.select(upstream, position) if isinstance(configuration, NginxConfiguration) else configuration.select(upstream)
-    )
-    selection.findings += list(find_role_checks(check_settings(selection), selection.addresses))
-    if repeated := len(selection.addresses) - len(set(selection.addresses)):
-        selection.findings.append(finding(ADDRESS, "repeated_address", count=repeated))
-    return selection
+    if upstream:
+        selection = select(configuration, choose(configuration.names(), upstream))
+        return ProxySetup(product, configuration, selection, files, include_root, upstream)
+    survey = survey_pools(configuration)
+    return ProxySetup(product, configuration, survey.used[0], files, include_root, survey=survey)
 
 
 def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -> list[str]:

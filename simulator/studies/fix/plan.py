@@ -13,7 +13,7 @@ class PlanOf(TypedDict, Generic[DetailsT]):
     request: the FixRequest, as given. runs, requests: how many to expect in all. seeds: those of each phase. details: the subject's own.
     """
 
-    subject: Literal["balancer", "diagram"]
+    subject: Literal["balancer", "diagram", "pools"]
     request: dict[str, JsonValue]
     runs: int
     requests: float

@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import cached_property, partial
-from typing import cast
+from pkgutil import resolve_name
+from typing import Self, cast
 
 from pydantic import JsonValue
 
@@ -13,6 +14,7 @@ from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.pool_documents import has_several_pools
 from simulator.studies.fix.exports.lanes import compare_runs
 from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request
@@ -33,6 +35,7 @@ CHOICES = (SETTINGS, SERVERS, ALTERNATIVE)
 PROGRESS_STEPS = 1000
 SUFFIX_LENGTH = 20
 """Room in a title for the words that mark a fix, in any language."""
+_FOR_POOLS = "simulator.studies.fix.pools.study:PoolsSearch"
 
 
 class FixStudy(TaskStudy[Plan, Task, FixResult]):
@@ -45,12 +48,18 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
         N_("The search needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or tests, or less load."),
     )
 
+    def __new__(cls, document: ScenarioDocument | None = None, plan: Plan | None = None, *others: object) -> Self:
+        """A plan for several pools gets the subclass for those. A copy is made without arguments."""
+        return super().__new__(resolve_name(_FOR_POOLS) if plan and plan["subject"] == "pools" else cls)
+
     @classmethod
     def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
         """request: a FixRequest."""
         if document.system not in SUBJECTS:
             sentence = N_("A fix can be found only for a load balancer or an architecture, not for {system}.")
             raise Mistake("system", Phrase(sentence, system=document.system))
+        if has_several_pools(document):
+            return cast(Plan, resolve_name(_FOR_POOLS).make_plan(document, request, inputs, limits))
         return load_subject(SUBJECTS[document.system]).plan(document, read_request(request), inputs, limits)
 
     @classmethod

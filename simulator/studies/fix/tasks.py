@@ -26,11 +26,12 @@ DetailsT = TypeVar("DetailsT")
 
 
 class Task(NamedTuple):
-    """Measures a candidate in some tests, which are indices into those of the setup."""
+    """Measures a candidate in some tests, which are indices into those of the setup. pool: its index, if there are several."""
 
     phase: Phase
     candidate: Candidate = ()
     tests: tuple[int, ...] = ()
+    pool: int = 0
 
 
 SETUP = Task("setup")
@@ -38,8 +39,8 @@ SETUP = Task("setup")
 CONCLUSION = Task("conclusion")
 """The last task of a search that is stored; see conclusion.py."""
 
-StoredTask = tuple[Phase, list[str], list[int]]
-"""A Task that has been through JSON."""
+StoredTask = tuple[Phase, list[str], list[int], *tuple[int, ...]]
+"""A Task that has been through JSON. Earlier releases stored no pool."""
 
 Results = Mapping[Task, TaskResult]
 
@@ -111,8 +112,8 @@ class Measured(TypedDict):
 
 def read_task(stored: StoredTask) -> Task:
     """The task with tuples instead of lists, so that it can be a key again."""
-    phase, candidate, tests = stored
-    return Task(phase, tuple(candidate), tuple(tests))
+    phase, candidate, tests, *pool = stored
+    return Task(phase, tuple(candidate), tuple(tests), *pool)
 
 
 def get_setup(results: Results) -> Setup:

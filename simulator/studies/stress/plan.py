@@ -13,7 +13,7 @@ class PlanOf(TypedDict, Generic[DetailsT]):
     request: the StressRequest, as given. runs, requests: how many to expect in all. details: the subject's own.
     """
 
-    subject: Literal["strategies", "components"]
+    subject: Literal["strategies", "components", "pools"]
     request: dict[str, JsonValue]
     runs: int
     requests: float

@@ -1,13 +1,15 @@
 """The stress test as a study, whatever its subject."""
 
 from collections.abc import Sequence
-from typing import cast
+from pkgutil import resolve_name
+from typing import Self, cast
 
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.pool_documents import has_several_pools
 from simulator.studies.stress.log_warnings import renew_log_warnings
 from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.request import index_request, read_request
@@ -16,6 +18,8 @@ from simulator.studies.stress.tasks import SETUP, Results, Task
 from simulator.studies.stress.verdict.model import StressResult
 from simulator.studies.stress.watched import Watched
 from simulator.studies.study import Beat, Cost, Inputs, Limits, Performed, Refusals, Request, Stage, TaskResult, TaskStudy
+
+_FOR_POOLS = "simulator.studies.stress.pools.study:PoolsStudy"
 
 
 class StressStudy(TaskStudy[Plan, Task, StressResult]):
@@ -28,12 +32,18 @@ class StressStudy(TaskStudy[Plan, Task, StressResult]):
         N_("The stress test needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or tests, or less load."),
     )
 
+    def __new__(cls, document: ScenarioDocument | None = None, plan: Plan | None = None, *others: object) -> Self:
+        """A plan for several pools gets the subclass for those. A copy is made without arguments."""
+        return super().__new__(resolve_name(_FOR_POOLS) if plan and plan["subject"] == "pools" else cls)
+
     @classmethod
     def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
         """request: a StressRequest."""
         if document.system not in SUBJECTS:
             sentence = N_("A stress test needs a load balancer or an architecture, not {system}. A hunt injects faults into a protocol.")
             raise Mistake("system", Phrase(sentence, system=document.system))
+        if has_several_pools(document):
+            return cast(Plan, resolve_name(_FOR_POOLS).make_plan(document, request, inputs, limits))
         return load_subject(SUBJECTS[document.system]).plan(document, read_request(request), inputs, limits)
 
     @classmethod

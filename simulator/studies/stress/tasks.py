@@ -7,11 +7,12 @@ from simulator.studies.study import TaskResult
 
 
 class Task(NamedTuple):
-    """The indices of a cell. Negative rows are other tasks. variant: of a diagram's guesses."""
+    """The indices of a cell. Negative rows are other tasks. variant: of a diagram's guesses. pool: its index, if there are several."""
 
     row: int
     test: int = 0
     variant: int = 0
+    pool: int = 0
 
 
 SETUP = Task(-1)

@@ -80,18 +80,8 @@ def test_the_route_of_the_log_is_found_again_for_the_patch(tmp_path):
 @pytest.mark.parametrize("side_route", ["", "location /admin/ { proxy_pass http://shop; }"])
 def test_an_upstream_block_does_not_win_against_the_address_with_the_traffic(side_route):
     text = f"{POOL}server {{ {side_route} location / {{ proxy_pass http://10.0.0.9:80; }} }}"
-    with pytest.raises(Mistake) as error:
-        read(text)
-    assert error.value.field == "upstream"
+    assert [pool.upstream for pool in read(text).list_pools()] == ["10.0.0.9:80", *["shop"] * bool(side_route)]
     assert applied(text, upstream="shop").proxy.reports("unused_upstream") == (not side_route)
-
-
-def test_a_log_can_show_that_the_traffic_passes_to_an_address():
-    text = f"{POOL}server {{ location / {{ proxy_pass http://shop; }} location /api/ {{ proxy_pass http://10.0.0.9:80; }} }}"
-    assert import_with_log(text, ["/", "/", "/api/"]).proxy.upstream == "shop"
-    with pytest.raises(Mistake) as error:
-        import_with_log(text, ["/", "/api/", "/api/"])
-    assert error.value.field == "upstream"
 
 
 @pytest.mark.parametrize(

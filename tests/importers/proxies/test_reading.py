@@ -204,8 +204,9 @@ def test_report_has_the_lines_of_the_file():
 
 def test_user_chooses_among_several_upstreams():
     text = POOL % "" + "upstream other { server 192.0.2.9; }"
+    assert [pool.upstream for pool in read(text).list_pools()] == ["pool", "other"]
     with pytest.raises(Mistake, match="pool, other") as raised:
-        read(text)
+        read(text, "missing")
     assert raised.value.field == "upstream"
     assert read(text, "other").current().addresses == ("192.0.2.9:80",)
 

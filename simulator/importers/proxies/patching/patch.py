@@ -4,6 +4,7 @@ import posixpath
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
@@ -23,12 +24,13 @@ from simulator.importers.proxies.patching.text import Files, Source, make_relati
 from simulator.importers.proxies.patching.tree import Tree
 from simulator.importers.proxies.patching.unsharing import list_copies
 from simulator.importers.proxies.plan import Plan
+from simulator.importers.proxies.pools import select, survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.read_back import import_again, origin_of, plan_patch
 from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import config_of
 from simulator.importers.proxies.selection import Original, Selection
-from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files, select
+from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
@@ -50,8 +52,16 @@ class Patch(NamedTuple):
     """encoding: that of the main file. notes: how to apply it."""
 
     diff: bytes
-    encoding: str
     notes: list[Phrase]
+    encoding: str
+
+
+class Written(NamedTuple):
+    """files: as they are once the diff is applied."""
+
+    diff: bytes
+    notes: list[Phrase]
+    files: Files
 
 
 class _Version(NamedTuple):
@@ -64,11 +74,15 @@ class _Version(NamedTuple):
 
 def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup, name: str) -> Patch:
     """The patch towards `config`, a result of `read_back`. name: the main file's path in the diff. Raises Mistake."""
+    written = Patcher(document, config_of(config), follow_scenario(setup, document), make_relative(name)).write()
+    return Patch(written.diff, written.notes, Source(setup.files[MAIN]).encoding)
+
+
+def follow_scenario(setup: ProxySetup, document: ScenarioDocument) -> ProxySetup:
+    """`setup` with the route that the scenario simulates. Raises Mistake if it was imported from another file."""
     setup = setup.follow_origin(origin_of(document))
     check_origin(origin_of(document), setup)
-    encoding, patcher = Source(setup.files[MAIN]).encoding, _Patcher(document, config_of(config), setup, make_relative(name))
-    diff, notes = patcher.write()
-    return Patch(diff, encoding, notes)
+    return setup
 
 
 def _name_file(path: str, setup: ProxySetup, main: str) -> str:
@@ -82,19 +96,24 @@ def _name_file(path: str, setup: ProxySetup, main: str) -> str:
     return posixpath.join(posixpath.dirname(main), relative.as_posix())
 
 
-class _Patcher:
-    """`files` are the user's. For the output of `nginx -T`, they are those that it printed."""
+class Patcher:
+    """`files` are the user's. For the output of `nginx -T`, they are those that it printed.
 
-    def __init__(self, document: ScenarioDocument, wanted: Config, setup: ProxySetup, name: str) -> None:
+    patched: what another patch has made of them.
+    """
+
+    def __init__(self, document: ScenarioDocument, wanted: Config, setup: ProxySetup, name: str, patched: Files | None = None) -> None:
         self._document, self._wanted, self._setup, self._name = document, wanted, setup, name
         is_dump = any(original.file not in setup.files for original in setup.selection.originals)
-        self._files = _split_dump(setup.files[MAIN]) if is_dump else setup.files
+        self._files = patched or (_split_dump(setup.files[MAIN]) if is_dump else setup.files)
         self._old = self._parse(self._files)
+        if patched:
+            self._setup = replace(setup, configuration=self._old, selection=self._select(self._old, setup.upstream), files=patched)
         stored_edits = PRODUCTS[setup.product].edits(plan_patch(document, wanted)[0])
         public = [setup.selection.host, *(edit.add for edit in stored_edits)]  # a new health check sends the site's name
         self._private = list_private_words(self._files.values(), " ".join(public))
 
-    def write(self) -> tuple[bytes, list[Phrase]]:
+    def write(self) -> Written:
         """The diff and notes on it. Raises Mistake."""
         version, notes = self._change_files()
         if version.whole == self._files:
@@ -108,6 +127,18 @@ class _Patcher:
         if without == self._files:
             raise Mistake("file", _ONLY_SERVERS)
         return self._write_diffs(without, [*notes, Phrase(LEFT_OUT)], is_whole=False)
+
+    def write_all(self, files: Files, notes: list[Phrase]) -> Written:
+        """One diff for `files`, which several patches have changed. Its lines may move, which must not change any pool."""
+        written = self._write_diffs(files, notes, is_whole=False)
+        if written.files != files and self._derive_all(written.files) != self._derive_all(files):
+            raise Mistake("file", _UNVERIFIED)
+        return written
+
+    def _derive_all(self, files: Files) -> dict[str, object]:
+        configuration = self._parse(files)
+        setups = (ProxySetup(self._setup.product, configuration, selection) for selection in survey_pools(configuration).used)
+        return {setup.upstream: _derive_settings(setup) for setup in setups}
 
     def _change_files(self) -> tuple[_Version, list[Phrase]]:
         """The files with the wanted options for this upstream and the old ones for all others, and notes on that. Raises Mistake."""
@@ -129,7 +160,8 @@ class _Patcher:
         plan, _goal = plan_patch(self._document, self._wanted, self._setup)
         for files in islice(list_copies(self._setup.product, plan, self._files), _COPIES_TRIED):
             with suppress(Mistake):
-                setup = ProxySetup(self._setup.product, self._select(self._parse(files), self._setup.upstream), files)
+                copied = self._parse(files)
+                setup = ProxySetup(self._setup.product, copied, self._select(copied, self._setup.upstream), files)
                 after = self._edit_files(setup, files)
                 if self._find_harmed(after) is None:
                     yield _Version(setup, files, after)
@@ -140,18 +172,20 @@ class _Patcher:
         diffs = (write_diff(MAIN, self._files[path], version.whole[path]) for path in changed)
         return sum(line.startswith((b"+", b"-")) for diff in diffs for line in diff.splitlines())
 
-    def _write_diffs(self, files: Files, notes: list[Phrase], is_whole: bool) -> tuple[bytes, list[Phrase]]:
+    def _write_diffs(self, files: Files, notes: list[Phrase], is_whole: bool) -> Written:
         """Lines may move here, so the result is read back again. is_whole: `files` have all servers, the new ones marked."""
         old, new = _split_joined(self._files), _split_joined(files)
         changed = [path for path, content in old.items() if content != new[path]]
         diffs = {path: FileDiff(self._setup.product, old[path], new[path]) for path in changed}
         after = new | {path: diff.after for path, diff in diffs.items()}
         after |= {MAIN: rejoin_files(files[MAIN], after)} if new is not files else {}
-        self._parse({path: show_servers(content) for path, content in after.items()})
+        shown = {path: show_servers(after[path]) for path in files}
+        self._parse(shown)
         if is_whole:
             self._verify({path: activate_servers(content) for path, content in after.items()})
         names, places = self._name_files(changed)
-        return b"".join(diffs[path].write(name, self._private) for path, name in zip(changed, names, strict=True)), [*notes, *places]
+        diff = b"".join(diffs[path].write(name, self._private) for path, name in zip(changed, names, strict=True))
+        return Written(diff, [*notes, *places], shown)
 
     def _name_files(self, paths: list[str]) -> tuple[list[str], list[Phrase]]:
         """Their names in the diff, and a note on where to apply it if that is not beside the main file."""
@@ -183,7 +217,7 @@ class _Patcher:
             renamed = [name for name in new.names() if name not in known]  # some upstreams are named after their addresses
             for name in (*renamed, self._setup.upstream):
                 with suppress(Mistake):
-                    derived = ProxySetup(self._setup.product, self._select(new, name)).derive(clients)
+                    derived = ProxySetup(self._setup.product, new, self._select(new, name)).derive(clients)
                     if import_again(self._document, self._wanted, derived) == self._wanted:
                         return new
         raise Mistake("file", _UNVERIFIED)
@@ -192,7 +226,7 @@ class _Patcher:
         own = _list_common(self._setup)
         for name in [name for name in self._old.names() if name != self._setup.upstream][:_OTHERS_COMPARED]:
             with suppress(Mistake):  # it cannot be read, or has another name now
-                before, after = (ProxySetup(self._setup.product, each.select(name)) for each in (self._old, new))
+                before, after = (ProxySetup(self._setup.product, each, each.select(name)) for each in (self._old, new))
                 is_other = before.selection.addresses == after.selection.addresses and not any(each in own for each in _list_common(before))
                 if is_other and _derive_settings(before) != _derive_settings(after):
                     return name

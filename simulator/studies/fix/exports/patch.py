@@ -9,6 +9,7 @@ from simulator.engine.words import N_
 from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.pool_documents import format_key, has_several_pools, list_pools, name_pool, read_pool
 from simulator.studies.fix.verdict.model import Fix
 
 if TYPE_CHECKING:
@@ -18,9 +19,15 @@ if TYPE_CHECKING:
 def write_patch(document: ScenarioDocument, fix: Fix, setup: ProxySetup, name: str) -> bytes:
     """The diff, in the file's own encoding, below comments on the fix. name: the file's. Raises Mistake for another file."""
     from simulator.importers.proxies.patching.patch import make_patch
+    from simulator.importers.proxies.patching.several_pools import PoolFix, patch_pools
     from simulator.importers.proxies.patching.text import write_comments
 
-    patch = make_patch(document, fix.config, setup, name)
+    if has_several_pools(document):
+        configs = [(index, pool, fix.config.get(format_key(index))) for index, pool in enumerate(list_pools(document))]
+        fixes = [PoolFix(name_pool(pool, index), read_pool(pool), config) for index, pool, config in configs if isinstance(config, dict)]
+        patch = patch_pools(fixes, setup, name)
+    else:
+        patch = make_patch(document, fix.config, setup, name)
     return write_comments(_translate([*list_header(fix), *patch.notes]), patch.encoding) + patch.diff
 
 

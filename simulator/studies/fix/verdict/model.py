@@ -83,7 +83,7 @@ class FixResult:
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
     """
 
-    subject: Literal["balancer", "diagram"]
+    subject: Literal["balancer", "diagram", "pools"]
     title: str
     request: Mapping[str, JsonValue]
     headline: str

@@ -38,6 +38,7 @@ class Details(TypedDict):
     """rows: those to compute. folded: how many others there are. wanted_s: see Timing. product: the key of the user's proxy, or "".
 
     load: the request's factor. example_scale: a further one, only in the plans of earlier releases.
+    is_own_only: the pool is a row among others, so nothing is compared.
     """
 
     rows: list[PlannedRow]
@@ -54,6 +55,7 @@ class Details(TypedDict):
     is_shortened: bool
     seeds: int
     first_seed: int
+    is_own_only: NotRequired[bool]
 
 
 StrategiesPlan = PlanOf[Details]
@@ -73,8 +75,10 @@ class CellScenario(TypedDict):
     actions: list[Json]
 
 
-def plan_strategies(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits) -> StrategiesPlan:
-    """Raises Mistake."""
+def plan_strategies(
+    document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, compares: bool = True
+) -> StrategiesPlan:
+    """compares: whether other strategies get rows. Raises Mistake."""
     config = get_balancer(document)
     servers = sum(group.count for group in config.servers)
     if all(group.disabled for group in config.servers):
@@ -82,7 +86,7 @@ def plan_strategies(document: ScenarioDocument, request: StressRequest, inputs: 
     if document.proxy and document.proxy.reports("pool_not_read"):
         raise Mistake("scenario", N_("The upstream's servers may be defined in a file that was not read. Import the output of nginx -T."))
     product = request.proxy or (document.proxy.product if document.proxy else "")
-    tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product)
+    tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, compares)
     rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]
     objective, late_ms = _choose_slo(document, request, inputs)
     details = Details(
@@ -108,6 +112,8 @@ def plan_strategies(document: ScenarioDocument, request: StressRequest, inputs: 
     timing = choose_timing(config, document.duration_s, late_ms, request, limits, lambda fault_s: count_requests(CALM, fault_s))
     details.update({"fault_s": timing.fault_s, "wanted_s": timing.wanted_s, "seeds": timing.seeds})
     details["is_shortened"] = request.fault_s is None and timing.fault_s < timing.wanted_s
+    if not compares:
+        details["is_own_only"] = True
     _check_custom_actions(document, details)
     requests = sum(count_requests(test, timing.fault_s) for test in tests) * len(rows) * timing.seeds
     given = request.model_dump(mode="json", exclude_unset=True)

@@ -84,7 +84,7 @@ class PlannedRow(TypedDict):
     is_folded: bool
 
 
-def list_rows(document: ScenarioDocument, request: StressRequest, product: str) -> list[PlannedRow]:
+def list_rows(document: ScenarioDocument, request: StressRequest, product: str, compares: bool = True) -> list[PlannedRow]:
     """All rows, folded ones last. A strategy that conflicts with another option, or equals an earlier row, is left out."""
     _check_names(request)
     own = get_strategy(document)
@@ -92,7 +92,7 @@ def list_rows(document: ScenarioDocument, request: StressRequest, product: str) 
     if has_one_server(document):  # every strategy would choose it
         return rows
     taken: set[str] = set()
-    for row in _list_candidates(document, request, product):
+    for row in _list_candidates(document, request, product) if compares else ():
         if row["key"] in taken or (whole := _complete(document, row["strategy"])) is None:
             continue
         taken.add(row["key"])

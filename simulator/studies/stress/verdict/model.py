@@ -135,7 +135,7 @@ class StressResult:
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
     """
 
-    subject: Literal["strategies", "components"]
+    subject: Literal["strategies", "components", "pools"]
     title: str
     request: Mapping[str, JsonValue]
     measures: tuple[Measure, ...]

@@ -89,7 +89,7 @@ def list_warnings(grid: Grid) -> Iterator[str]:
     yield from list_setup_warnings(grid)
     offered = {row["directive"] for row in details["rows"]}
     missing = [directive for directive, _strategy in OFFERS.get(details["product"], {}).values() if directive not in offered]
-    if missing and not grid.has_one_server:
+    if missing and not (grid.has_one_server or details.get("is_own_only")):
         yield Phrase(N_("Left out, because they conflict with your setup: {directives}."), directives=", ".join(missing))
     if any(cell.result["has_skipped"] for cell in grid.cells.values()):
         yield Phrase(N_("In some runs, an action was skipped because it did not apply at its time."))

@@ -212,6 +212,8 @@ class Grid:
     @cached_property
     def other_loads(self) -> list[float]:
         """The loads to try because this one may be too heavy for any strategy, or too light to tell them apart."""
+        if self.details.get("is_own_only"):
+            return []
         load, has_choice = self.setup["load"], sum(group.count for group in self.config.servers) > 1 and not self.has_one_server
         if self.is_heavy:
             return list_loads(self.config, self.setup, is_higher=False)

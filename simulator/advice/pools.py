@@ -1,0 +1,40 @@
+"""Says which parts of a proxy's configuration a result does not cover."""
+
+from collections.abc import Iterator
+
+from simulator.engine.words import N_
+from simulator.reports.sentences import counted, shortlist
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.pool_documents import format_key
+
+NAMES_LISTED = 5
+_UNUSED = (
+    N_("{count} pool is not tested, because no route uses it: {names}."),
+    N_("{count} pools are not tested, because no route uses them: {names}."),
+)
+_UNREAD = N_("{name} could not be read, and is not tested. {cause}")
+_ONE_OF_SEVERAL = N_("This is {name}, one of {count} pools in use. A stress test covers them all.")
+
+
+def warn_of_pools(document: ScenarioDocument) -> Iterator[Phrase]:
+    """For a result of the document's first pool alone."""
+    if document.pools and document.pools.others:
+        name = document.proxy.names.pool if document.proxy and document.proxy.names else format_key(0)
+        yield Phrase(_ONE_OF_SEVERAL, name=name, count=len(document.pools.others) + 1)
+    yield from warn_of_skipped(document)
+
+
+def warn_of_skipped(document: ScenarioDocument) -> Iterator[Phrase]:
+    """The pools that could not be read, and the unused ones."""
+    if document.pools is None:
+        return
+    first = len(document.pools.others) + 1
+    named = [(pool.name or format_key(index), pool) for index, pool in enumerate(document.pools.skipped, first)]
+    unread: dict[str, list[str]] = {}
+    for name, pool in named:
+        if pool.reason == "unread":
+            unread.setdefault(pool.cause or "", []).append(name)
+    yield from (Phrase(_UNREAD, name=shortlist(names, NAMES_LISTED), cause=cause) for cause, names in unread.items())
+    if unused := [name for name, pool in named if pool.reason == "unused"]:
+        yield counted(len(unused), _UNUSED, names=shortlist(unused, NAMES_LISTED))

@@ -1,0 +1,51 @@
+"""One patch for the fixes of several pools. Each is applied to the files that the one before has left."""
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.patching.patch import Patch, Patcher, follow_scenario
+from simulator.importers.proxies.patching.text import Source, make_relative
+from simulator.importers.proxies.scenario import config_of
+from simulator.importers.proxies.setup import MAIN, ProxySetup
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+
+_LEFT_OUT = N_("This patch leaves out {name}. {cause}")
+_OTHER_FILE = N_("The configuration has no pool {name} in use. Use the file that the scenario was imported from.")
+
+
+class PoolFix(NamedTuple):
+    """name: the pool's. config: a result of `read_back`."""
+
+    name: str
+    document: ScenarioDocument
+    config: Mapping[str, object]
+
+
+def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch:
+    """A pool that cannot be patched is left out with a note. name: the main file's path in the diff. Raises Mistake if none can be."""
+    setups = [follow_scenario(_find_pool(setup, fix.name), fix.document) for fix in fixes]
+    first: Patcher | None = None
+    files, notes, errors = None, [], []
+    for fix, pool in zip(fixes, setups, strict=True):
+        try:
+            patcher = Patcher(fix.document, config_of(fix.config), pool, make_relative(name), files)
+            written = patcher.write()
+        except Mistake as error:
+            errors.append(error)
+            notes.append(Phrase(_LEFT_OUT, name=fix.name, cause=error.sentence))
+            continue
+        first, files = first or patcher, written.files
+        notes += written.notes
+    if first is None or files is None:
+        raise errors[0]
+    whole = first.write_all(files, notes)
+    return Patch(whole.diff, list(dict.fromkeys(whole.notes)), Source(setup.files[MAIN]).encoding)
+
+
+def _find_pool(setup: ProxySetup, name: str) -> ProxySetup:
+    for pool in setup.list_pools():
+        if pool.upstream == name:
+            return pool
+    raise Mistake("file", Phrase(_OTHER_FILE, name=name))

@@ -1,0 +1,1 @@
+"""The result of a stress test of several pools, which is put together from that of each."""

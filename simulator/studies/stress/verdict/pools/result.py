@@ -1,0 +1,116 @@
+"""Assembles the result of a stress test of several pools."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from pydantic import JsonValue
+
+from simulator.engine.words import N_
+from simulator.reports.assumptions import conditions
+from simulator.reports.headline import headline
+from simulator.reports.language import get_language
+from simulator.reports.model import Report, ReportFinding, Severity
+from simulator.reports.result import Result
+from simulator.reports.sentences import counted, joined
+from simulator.reports.units import number
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.pool_documents import format_key
+from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, LEGEND, MEASURES
+from simulator.studies.stress.verdict.model import StressCell, StressResult, StressRow, StressTest
+from simulator.studies.stress.verdict.pools.overview import (
+    POOLS,
+    Overview,
+    align_cells,
+    is_refusal,
+    judge_all,
+    list_common,
+    merge_slos,
+    merge_tests,
+)
+from simulator.studies.stress.verdict.tables import build_tables
+
+Found = Mapping[int, StressResult]
+FAIL = (N_("{count} of {all} pools fails a test"), N_("{count} of {all} pools fail a test"))
+_BASIS = N_("{pools}, each with your setup. Each cell pools at least {count} runs.")
+
+
+def describe_pools(overview: Overview, found: Found, request: Mapping[str, JsonValue]) -> StressResult:
+    """found: the result of each tested pool so far."""
+    busiest = next(iter(found.values()))
+    if busiest.report and not busiest.tests:  # a log without durations lacks them for every pool
+        return replace(busiest, subject="pools", request=request)
+    tests, seeds = merge_tests([result.tests for result in found.values()]), min(result.seeds for result in found.values() if result.tests)
+    unused = merge_tests([result.unused_tests for result in found.values()])
+    result = StressResult(
+        "pools",
+        Phrase(N_("Stress test: {title}"), title=overview.document.told(get_language())["title"]),
+        request,
+        MEASURES,
+        tests,
+        tuple(_describe_row(overview, pool, result, tests) for pool, result in found.items()),
+        merge_slos([result.slo for result in found.values()]),
+        tuple(test for test in unused if all(test.key != used.key for used in tests)),
+        Phrase(_BASIS, pools=counted(len(found), POOLS), count=number(seeds)),
+        {**LEGEND, **{state: text for result in found.values() for state, text in result.legend.items()}},
+        seeds=seeds,
+        fault_s=busiest.fault_s,
+    )
+    reports = {pool: own.report for pool, own in found.items() if own.report}
+    return _add_verdict(overview, found, reports, result) if len(reports) == len(found) else result
+
+
+def _describe_row(overview: Overview, pool: int, result: StressResult, tests: Sequence[StressTest]) -> StressRow:
+    """Figures that the pool's own test does not trust are not shown."""
+    own = result.rows[0] if result.rows and not is_refusal(result.report) else StressRow("", "", (StressCell("none"),) * len(result.tests))
+    cells = align_cells(own, result.tests, tests)
+    return StressRow(format_key(pool), overview.names[pool], cells, overview.annotate(pool), passed=own.passed, passes=own.passes)
+
+
+def _add_verdict(overview: Overview, found: Found, reports: Mapping[int, Report], result: StressResult) -> StressResult:
+    passed = judge_all([own.passed for own in found.values()], overview.is_whole)
+    failures = list(_list_failures(result))
+    report = Report(
+        "stress",
+        {True: Severity.OK, False: Severity.WARNING, None: Severity.UNDECIDED}[passed],
+        headline(conditions(Result(overview.document, {})), _list_claims(overview, found)),
+        result.basis,
+        list_common([report.assumptions for report in reports.values()]),
+        tuple(_describe_failure(*failure) for failure in failures),
+        build_tables(result.tests, result.rows, Phrase(N_("Pool")), result.basis),
+        overview.list_warnings(reports),
+        " ".join(str(row.passed) for row in result.rows),
+    )
+    row, test, _cell = failures[0] if failures else (result.rows[0], result.tests[0], None)
+    caveat = joined(overview.name_single_servers(), overview.explain_refusals(reports))
+    return replace(result, report=report, passed=passed, caveat=caveat, focus=(row.key, test.key))
+
+
+def _list_claims(overview: Overview, found: Found) -> list[str]:
+    """Clauses for the headline, the fullest first."""
+    failing, total = [pool for pool, result in found.items() if result.passed is False], number(len(found))
+    if failing:
+        row = found[failing[0]].rows[0]
+        first = counted(len(failing), FAIL, all=total)
+        second = Phrase(N_("{name} passes {passes}"), name=overview.names[failing[0]], passes=row.passes)
+        return [Phrase(N_("{first}; {second}"), first=first, second=second), first]
+    passing = sum(result.passed is True for result in found.values())
+    if passing == len(found):
+        template = N_("all {all} pools pass every test") if overview.is_whole else N_("every tested pool passes, but some are not tested")
+        return [Phrase(template, all=total)]
+    return [Phrase(N_("no pool fails a test, but {count} of {all} are undecided"), count=number(len(found) - passing), all=total)]
+
+
+def _list_failures(result: StressResult) -> Iterator[tuple[StressRow, StressTest, StressCell]]:
+    """The worst cell of each pool that fails."""
+    for row in result.rows:
+        failed = [(test, cell) for test, cell in zip(result.tests, row.cells, strict=True) if cell.state in ("near", "fail")]
+        if failed:
+            yield row, *max(failed, key=lambda pair: pair[1].values[FAILED_OR_LATE].value or 0)
+
+
+def _describe_failure(row: StressRow, test: StressTest, cell: StressCell) -> ReportFinding:
+    place = Phrase(N_("{first}, {second}"), first=row.title, second=test.title)
+    evidence = {"row": row.key, "test": test.key, FAILED_OR_LATE: cell.values[FAILED_OR_LATE].value}
+    return ReportFinding(
+        "failed_test", Severity.FAILURE, Phrase(N_("{lanes}: {warning}"), lanes=place, warning=cell.cause), cell.detail, evidence
+    )
