@@ -12,6 +12,7 @@ class Order:
     warm_ns: requests sent before it do not count. actions: engine Actions in order of time. inputs: recordings by key.
     beat: called now and then; it may raise to end the replication. objective: what its clients are promised, or None.
     levels_only: nobody looks at anything but the levels, so nothing else need be measured. late_ns: the age at which an open request is overdue.
+    class_late_ns: the same for each request class, where they differ.
     """
 
     duration_ns: int
@@ -23,6 +24,7 @@ class Order:
     objective: Any = None
     levels_only: bool = False
     late_ns: int | None = None
+    class_late_ns: tuple[int, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,6 +20,7 @@ from simulator.reports.model import Report
 from simulator.scenarios.document import parse
 from simulator.studies.fix.exports import page as exports
 from simulator.studies.fix.verdict.model import Change, Fix, FixResult
+from simulator.studies.stress.exports.files import ROUTE_COLUMNS, list_routes
 
 STOPPED = "The search was stopped, so no fix is confirmed."
 FRAME_PX, FIX_PX = 480, 420
@@ -63,6 +64,11 @@ class FixSearch(StrictOutcome):
     def warnings(self) -> list[str]:
         """Reasons to distrust the results. Each fix also has its own."""
         return [str(warning) for warning in self.report.warnings] if self.report else [STOPPED]
+
+    @property
+    def routes(self) -> Table:
+        """One row for each route and method of each cell. It is empty if all requests have the same route and method."""
+        return Table.from_rows(list_routes(self.result.tests, self.result.rows), ROUTE_COLUMNS)
 
     def table(self) -> Table:
         """The fraction of requests that failed or were late: a row for the setup and each fix, and a column for each test."""

@@ -47,6 +47,11 @@ class Stress(StrictOutcome):
         """One row for each cell, with the columns of results.csv."""
         return Table.from_rows(exports.list_cells(self.result), exports.list_columns(self.result))
 
+    @cached_property
+    def routes(self) -> Table:
+        """One row for each route and method of each cell. It is empty if all requests have the same route and method."""
+        return Table.from_rows(exports.list_routes(self.result.tests, self.result.rows), exports.ROUTE_COLUMNS)
+
     def table(self, measure: str = "failed_or_late") -> Table:
         """The numbers of "failed_or_late" (a fraction), "p99" (ms) or "recovery" (s), with a column for each test."""
         require_choice("measure", measure, [known.key for known in self.result.measures])

@@ -97,6 +97,7 @@ class Measured(TypedDict):
     passes: by the rule of the stress test, for all seeds together. attempts: the calls to servers for each request, retries included.
     unrepeatable: [counted, harmed] of the requests that must not be repeated, over all seeds. Missing if they fare like the others.
     share: the number in the stress test's cell, where that does not pool the seeds.
+    routes: [counted, harmed, failed] of each route and method, over all seeds. missed: the indices of those that clearly miss the SLO.
     """
 
     counted: list[int]
@@ -108,6 +109,8 @@ class Measured(TypedDict):
     flaw: NotRequired[Flaw]
     share: NotRequired[float]
     unrepeatable: NotRequired[list[int]]
+    routes: NotRequired[list[list[int]]]
+    missed: NotRequired[list[int]]
 
 
 def read_task(stored: StoredTask) -> Task:

@@ -126,10 +126,11 @@ GROUP = _record("discipline stop_law slowed episodes warm_every zone max_connect
 max_connections, max_fails: 0 for no limit; fail_timeout: in whole seconds; keep_alive: their idle timeout (-1: none); idle_lifetime: how
 long a balancer keeps an idle connection to one of them, until its own timeout or the server's FIN."""
 
-KIND = _record("priority group route sent latency_min latency_max stream fails via", "until demand non_idempotent streamed_above")
+KIND = _record("priority group route sent latency_min latency_max stream fails via late", "until demand non_idempotent streamed_above")
 """A class of requests, or an attack. group: whose servers it is served by (-1: all); route: the number of that route (0: all servers); sent: requests that count; until:
 the share of requests that are of this class or one before it; demand: how many times the work it is; stream: how long it holds a
-connection, in ns (0: it is no stream); fails: every server answers it with an error; via: its row of `routes`."""
+connection, in ns (0: it is no stream); fails: every server answers it with an error; via: its row of `routes`;
+late: as in CELLS."""
 
 ATTACK = _record("start end sent sources", "gap", "key")
 """Requests on top of those of the arrival law: from start to end (ns), one every `gap` ns on average."""

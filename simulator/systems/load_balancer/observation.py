@@ -44,9 +44,9 @@ class Observation:
 class _Sampler:
     """A sample must cost little more than the requests between two of them, so it looks at single requests only if some are late."""
 
-    def __init__(self, run: LoadBalancer, watched: Sequence[int], late_ns: int) -> None:
-        self._run, self._watched, self._late_ns = run, list(watched), late_ns
-        self._due_ns = run.warm_ns
+    def __init__(self, run: LoadBalancer, watched: Sequence[int]) -> None:
+        self._run, self._watched = run, list(watched)
+        self._sampled_ns = 0
         self.rows: list[tuple[int, int, int, int]] = []
         self.late_servers: list[NDArray[np.int64]] = [np.zeros(0, np.int64)]
         self.late_in_service = 0
@@ -63,17 +63,19 @@ class _Sampler:
         return np.column_stack([samples, queued[: len(samples)]])
 
     def _count_late(self) -> int:
-        since_ns, self._due_ns = self._due_ns, max(self._due_ns, self._run.now_ns - self._late_ns)
-        pool = self._run.state.pool
-        sent_ns = pool["sent"]
-        (rows,) = ((sent_ns < self._due_ns) & (sent_ns >= since_ns)).nonzero()
+        run, state, pool = self._run, self._run.state, self._run.state.pool
+        since_ns, self._sampled_ns = self._sampled_ns, run.now_ns
+        late_ns = state.kinds["late"][pool["kind"]] if len(state.kinds) else state.cells["late"][0]
+        due_ns = pool["sent"] + late_ns
+        (rows,) = ((due_ns < run.now_ns) & (due_ns >= since_ns)).nonzero()
         if not len(rows):
             return 0
+        rows = rows[pool["sent"][rows] >= run.warm_ns]
         rows = rows[(pool["outcome"][rows] == IN_SYSTEM) & (pool["stage"][rows] != NOWHERE) & (pool["attempt"][rows] == 0)]
         if len(rows):
-            starts_ns = pool["start"][rows]
+            starts_ns, limits_ns = pool["start"][rows], due_ns[rows] - pool["sent"][rows]
             self.late_servers.append(pool["server"][rows])
-            self.late_in_service += int(np.count_nonzero((starts_ns >= 0) & (starts_ns < self._due_ns)))
+            self.late_in_service += int(np.count_nonzero((starts_ns >= 0) & (starts_ns + limits_ns < run.now_ns)))
         return len(rows)
 
 
@@ -81,7 +83,7 @@ def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> 
     """Run `order`, which needs `late_ns`. watched: indices of servers."""
     assert order.late_ns is not None
     script = ScriptedRun(config, seed, order)
-    run, sampler = script.run, _Sampler(script.run, watched, order.late_ns)
+    run, sampler = script.run, _Sampler(script.run, watched)
     for index in range(1, order.samples + 1):
         script.advance(min(index * script.sample_ns, order.duration_ns))
         sampler.take()

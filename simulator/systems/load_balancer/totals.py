@@ -11,11 +11,12 @@ from simulator.judges import load
 from simulator.judges.tail import Tail
 from simulator.systems.load_balancer import graceful_stop
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.workload import group_classes
 from simulator.systems.load_balancer.judgement import verdict
 from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.recorder import sent
 from simulator.systems.load_balancer.simulation import LoadBalancer
-from simulator.systems.load_balancer.user_requests import Harmed, UserRequests, count_unrepeatable
+from simulator.systems.load_balancer.user_requests import ClassTotals, Harmed, UserRequests, count_classes, count_unrepeatable
 
 REQUESTS_PER_BEAT = 100_000
 """About a tenth of a second."""
@@ -26,10 +27,12 @@ class Totals:
     """All counts are of the requests sent after the warm-up. overdue: open at the end, and already late. unanswered: failed or hanging.
 
     Apart from `sent`, they leave out open streams and requests to a broken URL. unrepeatable: see `count_unrepeatable`.
+    timely: succeeded before they were late. classes: each request class, if they differ in their route or method.
     """
 
     sent: int
     failed: int
+    timely: int
     overdue: int
     unanswered: int
     latencies: Tail
@@ -37,6 +40,7 @@ class Totals:
     events: int
     attempts_per_request: float
     unrepeatable: Harmed | None
+    classes: tuple[ClassTotals, ...]
 
 
 class ScriptedRun:
@@ -49,7 +53,8 @@ class ScriptedRun:
         self.sample_ns = -(-order.duration_ns // order.samples)
         plan = Plan(order.duration_ns, order.duration_ns, self.sample_ns)
         self.run = LoadBalancer(config, seed, plan, order.inputs, {"warm_up_ns": order.warm_ns}, False)
-        self.run.cells["late"] = order.late_ns
+        self.run.cells["late"] = self.run.state.kinds["late"] = order.late_ns
+        self.run.state.kinds["late"][: len(order.class_late_ns)] = order.class_late_ns
         self.has_skipped = False
         self._order, self._waiting = order, deque(order.actions)
         self._grace_ns, self.run.grace_ns = self.run.grace_ns, 0  # the stability is judged before the graceful stop
@@ -63,22 +68,24 @@ class ScriptedRun:
 
     def finish(self) -> Totals:
         """At the end of the duration. It lets the open requests finish, if the options say so."""
-        run, late_ns = self.run, self._order.late_ns
-        assert late_ns is not None
+        run, classes = self.run, self.run.config.classes
         is_stable = verdict(run, 0).stable
         if self._grace_ns:
             graceful_stop.finish_requests(run, self._grace_ns, self._order.beat)
         requests, count = UserRequests(run), sent(run.state) - run.recorder.sent_before
+        latencies = requests.latencies()
         return Totals(
             sent=count,
             failed=requests.failed,
-            overdue=requests.open_longer_than(late_ns),
+            timely=requests.count_timely(latencies),
+            overdue=requests.count_overdue(),
             unanswered=load.unanswered(requests),
-            latencies=requests.latencies(),
+            latencies=latencies,
             is_stable=is_stable,
             events=run.events,
             attempts_per_request=int(run.state.nodes["sent"].sum()) / max(1, count),
-            unrepeatable=count_unrepeatable(run, late_ns),
+            unrepeatable=count_unrepeatable(run),
+            classes=count_classes(run, len(classes) if len(group_classes(classes)) > 1 else 0),
         )
 
     def _try_action(self, action: Action) -> None:

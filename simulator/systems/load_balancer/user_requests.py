@@ -8,7 +8,7 @@ from simulator.engine.chance import uniform
 from simulator.judges.tail import NOTHING, Tail, counted
 from simulator.systems.load_balancer import queues
 from simulator.systems.load_balancer.judgement import Judged
-from simulator.systems.load_balancer.layout import COUNTED, FIRST_ATTACK, OK
+from simulator.systems.load_balancer.layout import COUNTED, FIRST_ATTACK, OK, State
 
 
 class Harmed(NamedTuple):
@@ -16,6 +16,14 @@ class Harmed(NamedTuple):
 
     counted: int
     harmed: int
+
+
+class ClassTotals(NamedTuple):
+    """The requests of one class. latencies: of the successful ones. ages_ns: of those that are still open."""
+
+    failed: int
+    latencies: Tail
+    ages_ns: np.ndarray
 
 
 class UserRequests:
@@ -45,23 +53,63 @@ class UserRequests:
 
     def open_longer_than(self, ns: int) -> int:
         """The number of open requests that have waited for a response for longer than this."""
-        rows = _find_overdue(self._run, ns)
+        return self._count_users(_find_open(self._run, ns))
+
+    def count_overdue(self) -> int:
+        """The number of open requests that are already late."""
+        return self._count_users(_find_overdue(self._run))
+
+    def count_timely(self, latencies: Tail) -> int:
+        """The number of requests that succeeded before they were late. latencies: the result of `latencies`."""
+        state, late_ns = self._run.state, int(self._run.state.cells["late"][0])
+        limits_ns = state.kinds["late"].tolist()
+        if set(limits_ns) <= {late_ns}:
+            return latencies.within(late_ns)
+        return sum(_get_latencies(state, kind).within(ns) for kind, ns in enumerate(limits_ns) if kind not in self._left_out)
+
+    def _count_users(self, rows: np.ndarray) -> int:
         if not len(self._left_out):
             return len(rows)
         return int(np.isin(self._run.state.pool["kind"][rows], self._left_out, invert=True).sum())
 
 
-def count_unrepeatable(run: Judged, late_ns: int) -> Harmed | None:
+def count_classes(run: Judged, count: int) -> tuple[ClassTotals, ...]:
+    """The first `count` request classes."""
+    if not count:
+        return ()
+    state, rows = run.state, _find_open(run, 0)
+    kinds, ages_ns = state.pool["kind"][rows], run.now_ns + run.overrun_ns - state.pool["sent"][rows]
+    failed = (state.by_kind.sum(axis=1) - state.by_kind[:, OK]).tolist()
+    return tuple(ClassTotals(failed[kind], _get_latencies(state, kind), ages_ns[kinds == kind]) for kind in range(count))
+
+
+def count_unrepeatable(run: Judged) -> Harmed | None:
     """The non-idempotent requests. None if they fare like all others, because there are none or nothing is ever repeated."""
     state = run.state
     if not state.rules["counts_repeats"][0]:
         return None
-    key, rows = int(state.rules["method_key"][0]), state.pool[_find_overdue(run, late_ns)]
+    key, rows = int(state.rules["method_key"][0]), state.pool[_find_overdue(run)]
     shares = state.kinds["non_idempotent"][rows["kind"]] if len(state.kinds) else state.rules["non_idempotent"].repeat(len(rows))
     drawn = zip(rows["k"].tolist(), shares.tolist(), strict=True)
     overdue = sum(not number >> FIRST_ATTACK and uniform(key, number) < share for number, share in drawn)
     return Harmed(int(state.cells["unrepeatable"][0]) + overdue, int(state.cells["unrepeatable_harmed"][0]) + overdue)
 
 
-def _find_overdue(run: Judged, ns: int) -> np.ndarray:
+def _get_latencies(state: State, kind: int) -> Tail:
+    if not state.by_kind[kind, OK]:
+        return Tail(NOTHING)
+    return counted(state.kind_latency[kind], int(state.kinds["latency_min"][kind]), int(state.kinds["latency_max"][kind]))
+
+
+def _find_overdue(run: Judged) -> np.ndarray:
+    state = run.state
+    if not len(state.kinds):
+        return _find_open(run, int(state.cells["late"][0]))
+    rows = _find_open(run, 0)
+    ages_ns = run.now_ns + run.overrun_ns - state.pool["sent"][rows]
+    overdue: np.ndarray = rows[ages_ns > state.kinds["late"][state.pool["kind"][rows]]]
+    return overdue
+
+
+def _find_open(run: Judged, ns: int) -> np.ndarray:
     return queues.find_older_than(run.state, run.now_ns + run.overrun_ns, run.warm_ns, ns)

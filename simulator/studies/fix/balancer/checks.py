@@ -127,12 +127,21 @@ def build_condition(test: PlannedTest, config: Config, victims: Sequence[int], w
         return Condition([Action(0, "unreachable", f"server-{victims[0]}", {})])
     if key == BRIEF_ERRORS:
         errors = list_actions("errors", {"servers": 1, "share": 1}, config, victims, window)
-        return Condition(errors, {"non_idempotent_share": params["share"]})
+        return Condition(errors, _raise_non_idempotent_shares(config, params["share"]))
     if key == SEVERAL_DOWN:
         return Condition(list_actions("crash", params, config, victims, window))
     if key == BACKUP_ONLY:
         return Condition(list_actions("crash", {"servers": params["servers"]}, config, _list_active(config), window))
     return Condition(_list_harsh_actions(key, params, config, window))
+
+
+def _raise_non_idempotent_shares(config: Config, share: float) -> dict[str, JsonValue]:
+    """A class with a share of its own would not follow that of all requests."""
+    classes: list[JsonValue] = []
+    for request_class in config.classes:
+        own = request_class.non_idempotent_share
+        classes.append(request_class.model_dump(mode="json") | ({} if own is None else {"non_idempotent_share": max(own, POST_SHARE)}))
+    return {"non_idempotent_share": share, "classes": classes}
 
 
 def _list_active(config: Config) -> list[int]:

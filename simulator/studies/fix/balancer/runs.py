@@ -20,10 +20,11 @@ from simulator.studies.fix.balancer.shapes import adds_servers_only_for_load, is
 from simulator.studies.fix.balancer.withholding import find_health_path
 from simulator.studies.fix.tasks import Measured, Phase, Role, SetupOf, SetupTest
 from simulator.studies.stress.balancer import pilots
-from simulator.studies.stress.balancer.cells import Runner, judge_cell
+from simulator.studies.stress.balancer.cells import Runner, passes_cell
 from simulator.studies.stress.balancer.faults import SERVER_FAULTS, SPIKE, list_suite
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CellScenario
+from simulator.studies.stress.balancer.routes import list_missed
 from simulator.studies.stress.balancer.shape import is_tcp
 from simulator.studies.stress.request import read_request
 from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest, list_given_actions, select_tests
@@ -98,18 +99,21 @@ def measure_test(
     scenario = build_scenario(document, details, phase, planned, setup["details"]["pilot"]["victims"])
     is_custom = bool(planned["actions"])  # the user's actions may lack their defaults
     runs = runner.count(scenario if is_custom else _adopt(document, scenario), seeds)
-    cell = runner.add_up(runs)
+    cell, objective = runner.add_up(runs), Objective.model_validate(setup["objective"])
     measured = Measured(
         counted=cell["counted"],
         harmed=cell["harmed"],
         failed=cell["unanswered"],
-        passes=judge_cell(cell, Objective.model_validate(setup["objective"])).met and any(cell["counted"]),
+        passes=passes_cell(cell, objective),
         attempts=cell["attempts_per_request"],
         p99_ms=cell["p99_ms"],
         flaw="" if is_stable(cell["unstable"], len(cell["counted"])) else "unstable",
     )
     if parts := [run.unrepeatable for run in runs if run.unrepeatable]:
         measured["unrepeatable"] = [sum(part.counted for part in parts), sum(part.harmed for part in parts)]
+    if routes := cell.get("routes"):
+        measured["routes"] = [[sum(route["counted"]), sum(route["harmed"]), sum(route["failed"])] for route in routes]
+        measured["missed"] = list_missed(routes, objective)
     return measured
 
 

@@ -14,7 +14,6 @@ from simulator.studies.fix.request import read_request
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts
 from simulator.studies.stress.balancer.cells import Runner
-from simulator.studies.stress.balancer.faults import choose_late_ms
 from simulator.studies.stress.balancer.pilots import run_setup
 from simulator.studies.stress.balancer.timing import STEPS
 from simulator.studies.stress.suite import read_actions
@@ -32,7 +31,7 @@ describe_setup = texts.describe_setup
 def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat: Beat) -> Performed:
     """See Subject."""
     details = plan["details"]
-    runner = Runner(details["stress"]["late_ms"], inputs, beat)
+    runner = Runner.from_plan(details["stress"], inputs, beat)
     pilot = run_setup(document, details["stress"], runner, inputs)
     setup = build_setup(document, details, pilot, inputs)
     if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
@@ -52,8 +51,8 @@ def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup
     # The record of the file is large, and does not affect a run.
     changed = with_options(document.model_copy(update={"proxy": None}), applied.config.model_dump(mode="json"))
     seeds, steps = plan["seeds"][task.phase], STEPS if task.phase == "confirm" else FEW_STEPS
-    tests, late_ms = setup["details"]["tests"], details["stress"]["late_ms"]
-    runners = {test: Runner(choose_late_ms(tests[test], late_ms), inputs, beat, steps) for test in task.tests}
+    tests = setup["details"]["tests"]
+    runners = {test: Runner.from_plan(details["stress"], inputs, beat, steps, tests[test]) for test in task.tests}
     measured = [measure_test(changed, details, setup, task.phase, test, seeds, runners[test]) for test in task.tests]
     return Performed(measured, sum(runner.events for runner in runners.values()), sum(runner.requests for runner in runners.values()))
 

@@ -85,6 +85,7 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
         tuple(restored(stored) for stored in own.get("withheld", ()) if isinstance(stored, dict)),
         weakness=name_weakness(document) if is_lone_server(document) else "",
         advice=explain_weakness(document) if is_lone_server(document) else "",
+        routes=grid.routes,
     )
 
 

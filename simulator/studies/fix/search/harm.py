@@ -1,7 +1,8 @@
 """Whether a candidate makes something worse. This is a constraint: no gain elsewhere makes up for it.
 
 Three shares are compared with the user's setup in each test, because each can rise while the others fall. Retries can hide more failed
-POSTs in a better average, and a limit or a timeout turns late responses into errors.
+POSTs in a better average, and a limit or a timeout turns late responses into errors. For the same reason, each route and method
+is compared too.
 """
 
 from collections.abc import Iterator, Sequence
@@ -9,6 +10,7 @@ from math import sqrt
 from statistics import stdev
 from typing import Literal, NamedTuple
 
+from simulator.judges.parts_of_traffic import clearly_rises
 from simulator.studies.fix.search.evidence import ORIGINAL, Evidence, Score
 from simulator.studies.fix.tasks import Candidate, Phase
 
@@ -25,22 +27,35 @@ SINGLE_RUN_ERROR = 0.05
 
 
 class Harm(NamedTuple):
-    """A share that rises from `before` to `after`."""
+    """A share that rises from `before` to `after`. route: the index of a route and method, if it is a share of its requests."""
 
     test: int
     kind: HarmKind
     before: float
     after: float
+    route: int | None = None
+
+
+class _Share(NamedTuple):
+    """requests: the number that it rests on. budget: its error budget. The others are as in Harm."""
+
+    kind: HarmKind
+    before: float
+    after: float
+    requests: int
+    budget: float
+    route: int | None = None
 
 
 def find_harm(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> Harm | None:
     """The first share that it makes worse. Both it and the user's setup must have been measured."""
     before, after = evidence.get(phase, ORIGINAL, test), evidence.get(phase, candidate, test)
     tolerance = USUAL_TOLERANCE if evidence.is_first(test) else TOLERANCE
-    for kind, old, new, count, budget in _list_shares(evidence, before, after):
+    for kind, old, new, count, budget, route in _list_shares(evidence, before, after):
         allowed = tolerance * min(budget, MAX_BUDGET)
-        if new > old + allowed + STANDARD_ERRORS * _estimate_error(before, max(old, allowed), count):
-            return Harm(test, kind, old, new)
+        is_higher = new > old + allowed + STANDARD_ERRORS * _estimate_error(before, max(old, allowed), count)
+        if is_higher and (route is None or clearly_rises(old, new, count)):
+            return Harm(test, kind, old, new, route)
     # The search's few seeds cannot decide a narrow verdict, and a check need not meet the SLO.
     has_verdict = evidence.is_in_suite(test) or test in evidence.table
     is_decisive = bool(after.measured.get("flaw")) or (phase == "confirm" and has_verdict)
@@ -62,14 +77,18 @@ def require_any_harm(evidence: Evidence, phase: Phase, candidate: Candidate) -> 
     return []
 
 
-def _list_shares(evidence: Evidence, before: Score, after: Score) -> Iterator[tuple[HarmKind, float, float, int, float]]:
-    """Each share before and after, the number of requests that it rests on, and its error budget."""
+def _list_shares(evidence: Evidence, before: Score, after: Score) -> Iterator[_Share]:
     objective = evidence.objective
-    yield "failed_or_late", before.share, after.share, before.counted, objective.error_budget
+    yield _Share("failed_or_late", before.share, after.share, before.counted, objective.error_budget)
     count = min(before.unrepeatable.counted, after.unrepeatable.counted)
     if count:
-        yield "unrepeatable", before.unrepeatable.share, after.unrepeatable.share, count, objective.error_budget
-    yield "failed", before.error_share, after.error_share, before.counted, objective.failure_share
+        yield _Share("unrepeatable", before.unrepeatable.share, after.unrepeatable.share, count, objective.error_budget)
+    yield _Share("failed", before.error_share, after.error_share, before.counted, objective.failure_share)
+    routes = zip(before.measured.get("routes", ()), after.measured.get("routes", ()), strict=True)
+    for route, ((old_count, old_harmed, old_failed), (new_count, new_harmed, new_failed)) in enumerate(routes):
+        if count := min(old_count, new_count):
+            yield _Share("failed_or_late", old_harmed / old_count, new_harmed / new_count, count, objective.error_budget, route)
+            yield _Share("failed", old_failed / old_count, new_failed / new_count, count, objective.failure_share, route)
 
 
 def _estimate_error(before: Score, share: float, count: int) -> float:

@@ -24,6 +24,7 @@ from simulator.studies.fix.verdict.table import Entry, Sheet, build_row
 from simulator.studies.stress.verdict.log_gaps import GapTexts, report_gap
 from simulator.studies.stress.verdict.measures import LEGEND, MEASURES
 from simulator.studies.stress.verdict.model import StressRow
+from simulator.studies.stress.verdict.routes import build_route_tables
 from simulator.studies.stress.verdict.tables import build_tables
 
 Describe = Callable[[Candidate], CandidateTexts]
@@ -141,7 +142,7 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
         result.basis,
         tuple(capitalised(text) for text in (*texts.marks, *texts.assumptions)),
         tuple(findings),
-        build_tables(result.tests, result.rows, Phrase(N_("Setup")), result.basis)[:1],
+        (build_tables(result.tests, result.rows, Phrase(N_("Setup")), result.basis)[0], *build_route_tables(result.tests, result.rows)),
         texts.warnings,
         " ".join([*(entry.key for entry in fixes), *map(str, counts)]),
         late_ms=sheet.evidence.objective.below_ms,

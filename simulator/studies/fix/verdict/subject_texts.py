@@ -7,7 +7,7 @@ from pydantic import JsonValue
 
 from simulator.studies.fix.verdict.model import Change, Choice, DiffLine
 from simulator.studies.stress.verdict.log_gaps import GapTexts
-from simulator.studies.stress.verdict.model import Slo, StressTest
+from simulator.studies.stress.verdict.model import RouteResult, Slo, StressTest
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +19,7 @@ class SetupTexts:
     doubts: sentences on inputs that may not belong together, which stand beside the headline. withheld: as in a FixResult.
     gap: what the log lacks, if so. It replaces the whole result, except for the warnings.
     weakness: a clause on what no setting can change, such as a single point of failure. advice: sentences on what would.
+    routes: the routes and methods that the measurements count, without results.
     """
 
     tests: tuple[StressTest, ...]
@@ -35,6 +36,7 @@ class SetupTexts:
     gap: GapTexts | None = None
     weakness: str = ""
     advice: str = ""
+    routes: tuple[RouteResult, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,8 @@ from simulator.studies.fix.search.necessity import Need
 from simulator.studies.fix.tasks import Candidate, Flaw, Phase
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, P99, choose_state, format_estimate, format_share
-from simulator.studies.stress.verdict.model import StressCell, StressRow, Value
+from simulator.studies.stress.verdict.model import RouteResult, StressCell, StressRow, Value
+from simulator.studies.stress.verdict.routes import MARK, fill_route
 from simulator.studies.stress.verdict.tables import count_passes
 
 FLAWS: dict[Flaw, str] = {
@@ -30,6 +31,10 @@ HARMS: dict[HarmKind, str] = {
     "unrepeatable": N_("in “{test}”, {after} of the requests that cannot be retried, such as POSTs, fail or are late instead of {before}"),
     "failed": N_("in “{test}”, {after} of the requests fail with an error instead of {before}"),
     "verdict": N_("“{test}” no longer passes, with {after} failed or late instead of {before}"),
+}
+ROUTE_HARMS: dict[HarmKind, str] = {
+    "failed_or_late": N_("in “{test}”, {after} of the requests to {route} fail or are late instead of {before}"),
+    "failed": N_("in “{test}”, {after} of the requests to {route} fail with an error instead of {before}"),
 }
 
 
@@ -75,7 +80,15 @@ class Sheet:
         if score.error_share > self.evidence.objective.failure_share:
             return Phrase(N_("too many errors"))
         flaw = score.measured.get("flaw")
-        return Phrase(FLAWS[flaw]) if flaw else ""
+        return Phrase(FLAWS[flaw]) if flaw else Phrase(MARK) if score.measured.get("missed") else ""
+
+    def list_routes(self, score: Score) -> tuple[RouteResult, ...]:
+        """Its results by route and method."""
+        routes, missed = zip(self.texts.routes, score.measured.get("routes", ()), strict=True), score.measured.get("missed", ())
+        return tuple(
+            fill_route(route, counted, harmed, index in missed, self.evidence.objective)
+            for index, (route, (counted, harmed, _failed)) in enumerate(routes)
+        )
 
     def format(self, score: Score) -> str:
         """Its share, as a cell shows it."""
@@ -98,6 +111,9 @@ class Sheet:
     def describe_harm(self, harm: Harm) -> Phrase:
         """A clause with both numbers."""
         before, after = (format_share(share, self.evidence.objective.error_budget) for share in (harm.before, harm.after))
+        if harm.route is not None:
+            route = self.texts.routes[harm.route].title
+            return Phrase(ROUTE_HARMS[harm.kind], test=self.name(harm.test), route=route, before=before, after=after)
         return Phrase(HARMS[harm.kind], test=self.name(harm.test), before=before, after=after)
 
 
@@ -123,6 +139,7 @@ def _describe_cell(sheet: Sheet, entry: Entry, test: int) -> StressCell:
         harm is not None,
         comparison=sentence(sheet.describe_harm(harm)) if harm else _compare(sheet, entry, test, score),
         watch=Phrase(watch),
+        routes=sheet.list_routes(score),
     )
 
 

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from statistics import fmean
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,9 +16,12 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
 from simulator.studies.experiment.cell import is_stable
+from simulator.studies.stress.balancer.faults import choose_late_ms
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.plan import CellScenario
+from simulator.studies.stress.balancer.plan import CALM, CellScenario, Details
+from simulator.studies.stress.balancer.routes import PlannedRoute, RouteTotals, add_up_route, list_class_limits_ns, list_missed
 from simulator.studies.stress.balancer.timing import STEPS
+from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.study import Beat
 from simulator.systems.load_balancer.observation import SERIES, Observation, observe
 from simulator.systems.load_balancer.totals import Totals, count_totals
@@ -44,6 +47,7 @@ class CellTotals(TypedDict):
     unanswered: int
     unstable: int
     p99_ms: float | None
+    routes: NotRequired[list[RouteTotals]]  # in the order of the plan's
 
 
 class CellResult(CellTotals):
@@ -67,7 +71,18 @@ class Runner:
 
     def __init__(self, late_ms: float, inputs: Mapping[str, Recording], beat: Beat, steps: int = STEPS) -> None:
         self._late_ns, self._inputs, self._beat, self._steps = round(late_ms * MS), inputs, beat, steps
+        self._routes: Sequence[PlannedRoute] = ()
+        self._class_late_ns: tuple[int, ...] = ()
         self.events = self.requests = 0
+
+    @classmethod
+    def from_plan(cls, details: Details, inputs: Mapping[str, Recording], beat: Beat, steps: int = STEPS, test: PlannedTest = CALM) -> "Runner":
+        """It also counts by route and method. A threshold that the user gave applies to the total as it is."""
+        runner = cls(choose_late_ms(test, details["late_ms"]), inputs, beat, steps)
+        runner._routes = [route | {"late_ms": choose_late_ms(test, route["late_ms"])} for route in details.get("routes", ())]
+        if details["has_default_slo"] or details["objective"]["below_ms"] is None:
+            runner._class_late_ns = list_class_limits_ns(runner._routes)
+        return runner
 
     def observe(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
         """One run for each seed."""
@@ -106,20 +121,32 @@ class Runner:
         """What decides whether a cell passes."""
         counted = [run.latencies.count + run.failed + run.overdue for run in runs]
         p99_ns = together(run.latencies for run in runs if run.is_stable).quantile(0.99)
-        return CellTotals(
+        totals = CellTotals(
             counted=counted,
-            harmed=[count - run.latencies.within(self._late_ns) for count, run in zip(counted, runs, strict=True)],
+            harmed=[count - run.timely for count, run in zip(counted, runs, strict=True)],
             attempts_per_request=fmean(run.attempts_per_request for run in runs),
             failed=sum(run.failed for run in runs),
             unanswered=sum(run.unanswered for run in runs),
             unstable=sum(not run.is_stable for run in runs),
             p99_ms=None if p99_ns is None else p99_ns / MS,
         )
+        if self._routes:
+            totals["routes"] = [add_up_route(route, runs) for route in self._routes]
+        return totals
 
     def _build_order(self, document: ScenarioDocument, seed: int) -> Order:
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
         inputs, steps = replayed(document, self._inputs, seed, actions), _count_steps(document, self._steps)
-        return Order(document.duration_ns, document.warm_up_ns, steps, actions, inputs, self._beat, late_ns=self._late_ns)
+        return Order(
+            document.duration_ns,
+            document.warm_up_ns,
+            steps,
+            actions,
+            inputs,
+            self._beat,
+            late_ns=self._late_ns,
+            class_late_ns=self._class_late_ns,
+        )
 
     def _count_cost(self, runs: Sequence[Totals]) -> None:
         self.events += sum(run.events for run in runs)
@@ -131,6 +158,11 @@ def judge_cell(result: CellTotals, objective: Objective) -> SloResult:
     counted = sum(result["counted"])
     counts = RequestCounts(counted, counted - sum(result["harmed"]), result["unanswered"])
     return judge(objective, is_stable(result["unstable"], len(result["counted"])), counts)
+
+
+def passes_cell(result: CellTotals, objective: Objective) -> bool:
+    """The total must meet the SLO, and no route or method may clearly miss it. Without requests there is no evidence."""
+    return judge_cell(result, objective).met and any(result["counted"]) and not list_missed(result.get("routes", ()), objective)
 
 
 def _read(scenario: CellScenario | ScenarioDocument) -> ScenarioDocument:

@@ -18,6 +18,7 @@ from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.size import expected_work
 from simulator.studies.stress.balancer.faults import Window, list_actions, list_suite
 from simulator.studies.stress.balancer.options import get_balancer
+from simulator.studies.stress.balancer.routes import IDLE_MARGIN, PERCENTILE, PlannedRoute, plan_routes
 from simulator.studies.stress.balancer.rows import PlannedRow, Strategy, list_rows
 from simulator.studies.stress.balancer.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.studies.stress.plan import PlanOf
@@ -29,8 +30,6 @@ from simulator.systems.load_balancer.slowest import find_slowest_ms
 
 Json = dict[str, JsonValue]
 CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
-PERCENTILE, IDLE_MARGIN = 0.99, 1.5
-"""Of the default SLO. With a log, its limit is at least this multiple of that percentile at an idle server."""
 RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
 
 
@@ -48,6 +47,7 @@ class Details(TypedDict):
     objective: Json
     has_default_slo: bool
     late_ms: float
+    routes: NotRequired[list[PlannedRoute]]  # only if the requests differ in their route or method
     load: float
     example_scale: NotRequired[float]
     fault_s: float
@@ -88,7 +88,7 @@ def plan_strategies(
     product = request.proxy or (document.proxy.product if document.proxy else "")
     tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, compares)
     rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]
-    objective, late_ms = _choose_slo(document, request, inputs)
+    objective, late_ms, routes = _choose_slo(document, request, inputs)
     details = Details(
         rows=rows,
         folded=len(every_row) - len(rows),
@@ -104,6 +104,8 @@ def plan_strategies(
         seeds=0,
         first_seed=request.first_seed,
     )
+    if routes:
+        details["routes"] = routes
 
     def count_requests(test: PlannedTest, fault_s: float) -> float:
         cell = parse(dict(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers))))
@@ -165,14 +167,20 @@ def build_scenario(
     return scenario
 
 
-def _choose_slo(document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording]) -> tuple[Objective, float]:
-    """The SLO and the late limit. The default has one budget for failed and late requests, so the number in a cell decides alone."""
+def _choose_slo(
+    document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording]
+) -> tuple[Objective, float, list[PlannedRoute]]:
+    """The SLO, the late limit, and that of each route. The default has one budget for failed and late requests."""
     given = request.objective or document.objective
     late_ms = late_limit_ms(document.model_copy(update={"objective": given}), inputs)
     assert late_ms is not None, "a load balancer has service times"
-    if given is None and document.recordings():  # with a slow endpoint, even an idle server would miss a limit derived from the mean
+    given_ms = given.below_ms if given else None
+    routes = plan_routes(get_balancer(document), inputs, given_ms)
+    if routes:
+        late_ms = given_ms or routes[0]["late_ms"]
+    elif given is None and document.recordings():  # with a slow endpoint, even an idle server would miss a limit derived from the mean
         late_ms = max(late_ms, round_up_limit_ms(IDLE_MARGIN * find_slowest_ms(get_balancer(document), inputs, PERCENTILE)))
-    return given or Objective(percentile=PERCENTILE, below_ms=float(late_ms), failure_share=0.01), late_ms
+    return given or Objective(percentile=PERCENTILE, below_ms=float(late_ms), failure_share=0.01), late_ms, routes
 
 
 def _scale_arrivals(config: Config, factor: float, is_whole: bool) -> Json:

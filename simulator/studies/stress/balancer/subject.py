@@ -7,10 +7,9 @@ from simulator.rendering.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.stress.balancer.cells import CellResult, Runner
-from simulator.studies.stress.balancer.faults import choose_late_ms
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.pilots import BetterLoad, Setup, find_better_load, list_loads, run_setup
-from simulator.studies.stress.balancer.plan import StrategiesPlan, build_scenario, plan_strategies
+from simulator.studies.stress.balancer.plan import CALM, StrategiesPlan, build_scenario, plan_strategies
 from simulator.studies.stress.balancer.server_fault import find_server_fault
 from simulator.studies.stress.tasks import Results, Task
 from simulator.studies.stress.verdict.balancer.cells import choose_other_row
@@ -38,8 +37,7 @@ def list_tasks(document: ScenarioDocument, plan: StrategiesPlan, results: Result
 def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat) -> Performed:
     """Compute a task."""
     details = plan["details"]
-    late_ms = choose_late_ms(details["tests"][task.test], details["late_ms"]) if task.row >= 0 else details["late_ms"]
-    runner = Runner(late_ms, inputs, beat)
+    runner = Runner.from_plan(details, inputs, beat, test=details["tests"][task.test] if task.row >= 0 else CALM)
     result: Setup | BetterLoad | CellResult | None
     if setup is None:
         result = run_setup(document, details, runner, inputs)

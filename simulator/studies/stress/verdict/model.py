@@ -14,6 +14,8 @@ FORMAT = "distviz-stress/1"
 
 State = Literal["pass", "near", "fail", "pending", "none"]
 """near: misses the SLO, but few requests suffer. pending: not computed yet. none: the test does not apply to the row."""
+RouteState = Literal["pass", "unclear", "fail"]
+"""fail: clearly misses the SLO, and so fails its cell. unclear: no requests, or a share above the SLO that may be random."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,11 +50,27 @@ class CellChart:
 
 
 @dataclass(frozen=True, slots=True)
+class RouteResult:
+    """The requests of one route and method in a cell. route: 0 for the main route. method: empty if unknown or mixed.
+
+    title: such as "POST /api/". late_ms: its own late limit. requests: over all seeds. values: by the key of a measure.
+    """
+
+    route: int
+    method: str
+    title: str
+    late_ms: float
+    requests: int = 0
+    state: RouteState = "unclear"
+    values: Mapping[str, Value] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
 class StressCell:
     """values: by the key of a measure. mark: a word below the value, such as "worse". is_worse: clearly, than the user's setup.
 
     cause, detail: a title and a few sentences. comparison: the value with its interval, against the user's setup or the healthy system.
-    watch: the label of the button that opens one of its runs.
+    watch: the label of the button that opens one of its runs. routes: the busiest first; empty if all requests have one route and method.
     """
 
     state: State
@@ -64,6 +82,7 @@ class StressCell:
     comparison: str = ""
     chart: CellChart | None = None
     watch: str = ""
+    routes: tuple[RouteResult, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -64,6 +64,14 @@ def drawn(classes: list[RequestClass]) -> list[RequestClass]:
     return [one for one in classes if not one.is_recorded()]
 
 
+def group_classes(classes: list[RequestClass]) -> dict[tuple[int, str], list[int]]:
+    """The indices of the classes, by route and method."""
+    members: dict[tuple[int, str], list[int]] = {}
+    for index, request_class in enumerate(classes):
+        members.setdefault((request_class.route, request_class.method), []).append(index)
+    return members
+
+
 def only_told_apart(config) -> bool:
     """Whether classes change nothing but how requests are counted."""
     alike = {(one.demand, one.group) for one in config.classes} == {(1.0, None)} and len({one.priority for one in config.classes}) == 1

@@ -54,5 +54,6 @@ def count_unrepeatable(s: Kernel, whole: Attempt, outcome: int) -> None:
     if whole.sent < c.warm or whole.k >> FIRST_ATTACK or is_idempotent(s, whole):
         return
     c.unrepeatable += 1
-    if outcome != OK or c.now - whole.sent > c.late:
+    late = s.kinds[np.uint64(whole.kind)].late if s.rules[0].kinds > 0 else c.late
+    if outcome != OK or c.now - whole.sent > late:
         c.unrepeatable_harmed += 1

@@ -230,6 +230,7 @@ class Kind(Protocol):
     route: int
     stream: int
     fails: int
+    late: int
     non_idempotent: float
     streamed_above: float
 

@@ -16,15 +16,16 @@ ALIGNMENT = 64
 
 
 class Workspace:
-    """A State that can be reset to its initial values. The histogram is handled separately because it is large and sparse."""
+    """A State that can be reset to its initial values. The histograms are handled separately because they are large and sparse."""
 
     def __init__(self, key: dict[str, object], state: State) -> None:
         self.key, self.free = key, False
-        sizes = [0 if array is state.histogram else -(-array.nbytes // ALIGNMENT) * ALIGNMENT for array in state]
+        sparse = {id(state.histogram), id(state.kind_latency)}
+        sizes = [0 if id(array) in sparse else -(-array.nbytes // ALIGNMENT) * ALIGNMENT for array in state]
         self._memory = np.zeros(sum(sizes), np.uint8)
         placed = []
         for array, end, size in zip(state, np.cumsum(sizes).tolist(), sizes, strict=True):
-            if array is not state.histogram:
+            if id(array) not in sparse:
                 placed.append(np.ndarray(array.shape, array.dtype, self._memory, end - size))
                 placed[-1][...] = array
             else:
@@ -37,7 +38,8 @@ class Workspace:
         """Restore and return the initial State."""
         cells = self.state.cells[0]
         if cells["latency_min"] <= cells["latency_max"]:  # at least one latency was recorded, possibly 0
-            self.state.histogram[bucket_of(int(cells["latency_min"])) : bucket_of(int(cells["latency_max"])) + 1] = 0
+            used = slice(bucket_of(int(cells["latency_min"])), bucket_of(int(cells["latency_max"])) + 1)
+            self.state.histogram[used] = self.state.kind_latency[:, used] = 0
         self._memory[:] = self._initial
         return self.state
 

@@ -14,6 +14,7 @@ from simulator.studies.stress.suite import NO_FAULT, PlannedTest
 from simulator.studies.stress.verdict.balancer.grid import Grid, Judged
 from simulator.studies.stress.verdict.balancer.names import format_load
 from simulator.studies.stress.verdict.balancer.recovery import find_recovery_s, never_recovers
+from simulator.studies.stress.verdict.balancer.routes import count_route_harm, name_missed
 from simulator.studies.stress.verdict.balancer.traffic import (
     ATTRACTS,
     KEEPS,
@@ -65,7 +66,11 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
         cause = _explain_server_fault(grid, cell, fault)
     else:
         cause = _explain_load(grid, cell, planned, grid.is_unsolved(test))
-    return cause._replace(detail=joined(cause.detail, _count_harm(cell), _name_other_limit(cell)))
+    if cell.fails_by_route:
+        cause = cause._replace(
+            title=Phrase(N_("the SLO is missed for {routes}: {cause}"), routes=name_missed(grid, cell), cause=cause.title)
+        )
+    return cause._replace(detail=joined(cause.detail, _count_harm(cell), count_route_harm(grid, cell), _name_other_limit(cell)))
 
 
 def _explain_restart(cell: Judged) -> Cause:
@@ -132,7 +137,9 @@ def _explain_avoidance(cell: Judged, traffic: Traffic, values: dict[str, str]) -
 
 def _name_setting(grid: Grid, cell: Judged, fault: ServerFault) -> str:
     """What the setup does, or lacks, about a faulty server that stays in rotation."""
-    config, retries = grid.config, grid.config.retries
+    config = grid.config
+    route = config.list_routes()[grid.routes[cell.missed[0]].route if cell.missed else 0]
+    retries = route.retries
     if fault.key in FAILING_FAST and retries.retries and cell.passes:
         return Phrase(N_("Retries hide the failures."))
     if fault.key == "errors":
@@ -144,7 +151,7 @@ def _name_setting(grid: Grid, cell: Judged, fault: ServerFault) -> str:
     if fault.key not in ("hang", "unreachable"):
         return ""
     connect_ms = retries.connect_timeout_ms if fault.key == "unreachable" else None
-    timeouts_ms = [ms for ms in (connect_ms, retries.try_timeout_ms, config.timeout_ms) if ms]
+    timeouts_ms = [ms for ms in (connect_ms, retries.try_timeout_ms, route.timeout_ms) if ms]
     if not timeouts_ms:
         return Phrase(N_("No timeout ends a request that waits for it."))
     return Phrase(N_("A request waits {time} for it before the first timeout."), time=duration(min(timeouts_ms)))
@@ -221,5 +228,5 @@ def _name_outcome(cell: Judged) -> Phrase:
 
 def _name_other_limit(cell: Judged) -> str:
     """The number in the cell does not show the SLO's error rate, or a growing queue."""
-    is_hidden = not cell.passes and (cell.share <= cell.objective.error_budget or cell.objective.below_ms is None)
+    is_hidden = not cell.slo.met and (cell.share <= cell.objective.error_budget or cell.objective.below_ms is None)
     return Phrase(cell.slo.template, **cell.slo.params) if is_hidden else ""

@@ -13,8 +13,10 @@ from simulator.studies.stress.verdict.balancer.charts import draw_chart
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid, Judged
 from simulator.studies.stress.verdict.balancer.names import mention_row
 from simulator.studies.stress.verdict.balancer.recovery import find_recovery_s, never_recovers
+from simulator.studies.stress.verdict.balancer.routes import describe_routes
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_estimate, format_share
 from simulator.studies.stress.verdict.model import StressCell, Value
+from simulator.studies.stress.verdict.routes import MARK
 
 RELATIONS = {
     Verdict.BETTER: N_("Better in {count} of {all} runs."),
@@ -47,6 +49,7 @@ def describe_cell(grid: Grid, row: int, test: int) -> StressCell:
         joined(_compare(grid, row, test, other), Phrase(BORDERLINE) if cell.is_borderline else ""),
         draw_chart(grid, [row] if other is None else [row, other], test, cause.series),
         Phrase(watch, name="" if other is None else mention_row(grid, other)),
+        routes=describe_routes(grid, cell),
     )
 
 
@@ -60,6 +63,8 @@ def _choose_mark(grid: Grid, row: int, test: int, is_worse: bool) -> str:
     """A row that is no better overall is not marked wherever it is worse, because that is no surprise."""
     if never_recovers(grid, row, test):
         return Phrase(N_("no recovery"))
+    if grid.cells[row, test].fails_by_route:
+        return Phrase(MARK)
     is_better = grid.has_all_cells and len(grid.list_passed(row)) > len(grid.list_passed(OWN_ROW))
     return Phrase(N_("worse")) if is_worse and is_better else ""
 

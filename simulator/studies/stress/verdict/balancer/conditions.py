@@ -19,6 +19,7 @@ from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.balancer.names import SERVERS, mention_row
 from simulator.studies.stress.verdict.balancer.traffic import name_victims
+from simulator.studies.stress.verdict.routes import describe_longer_limits
 
 
 def write_basis(grid: Grid) -> str:
@@ -57,6 +58,7 @@ def list_setup_assumptions(grid: Grid) -> Iterator[str]:
         yield Phrase(N_("{strategy} as your strategy, which the log does not state"), strategy=mention_row(grid, OWN_ROW))
     if details["has_default_slo"]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
+    yield from describe_longer_limits(grid.routes, details["late_ms"])
     if details["load"] != 1:
         yield Phrase(N_("{factor}× the load"), factor=number(details["load"]))
     if details.get("example_scale", 1) != 1:
@@ -73,7 +75,7 @@ def list_setup_assumptions(grid: Grid) -> Iterator[str]:
     has_clients = config.sources.population or config.recorded_sources
     if not (has_clients or config.server_cache.on) and grid.keeps_affinity(OWN_ROW):
         yield Phrase(N_("a new client for each request, so affinity has no benefit"))
-    if config.retries.retries and config.retries.idempotent_only and not config.non_idempotent_share:
+    if config.retries.retries and config.retries.idempotent_only and not any(config.list_non_idempotent_shares()):
         yield Phrase(N_("only idempotent requests, which may be retried"))
 
 

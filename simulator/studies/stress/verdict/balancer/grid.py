@@ -12,15 +12,18 @@ from simulator.judges.statistics import mean_interval
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES
 from simulator.studies.experiment.cell import is_stable
-from simulator.studies.stress.balancer.cells import CellResult, judge_cell
+from simulator.studies.stress.balancer.cells import CellResult, judge_cell, passes_cell
 from simulator.studies.stress.balancer.options import SetupOptions, get_balancer
 from simulator.studies.stress.balancer.pilots import BUSY_LOAD, LIGHT_LOAD, BetterLoad, Setup, list_loads
 from simulator.studies.stress.balancer.plan import Details
+from simulator.studies.stress.balancer.routes import list_missed
 from simulator.studies.stress.balancer.rows import RARE, is_baseline, keeps_affinity
 from simulator.studies.stress.balancer.server_fault import ServerFault, find_server_fault
 from simulator.studies.stress.balancer.shape import has_one_server
 from simulator.studies.stress.suite import NO_FAULT
 from simulator.studies.stress.tasks import SETUP, Results, Task
+from simulator.studies.stress.verdict.model import RouteResult
+from simulator.studies.stress.verdict.routes import name_routes
 
 OWN_ROW = 0
 LOWER_LOADS, HIGHER_LOADS = Task(-2), Task(-3)
@@ -69,14 +72,26 @@ class Judged:
         """By the rule of a single run."""
         return judge_cell(self.result, self.objective)
 
-    @property
+    @cached_property
     def passes(self) -> bool:
-        """Without requests there is no evidence."""
-        return self.slo.met and self.counted > 0
+        """By the rule that the search for a fix has too."""
+        return passes_cell(self.result, self.objective)
+
+    @cached_property
+    def missed(self) -> list[int]:
+        """The routes and methods that clearly miss the SLO, the worst first."""
+        return list_missed(self.result.get("routes", ()), self.objective)
+
+    @property
+    def fails_by_route(self) -> bool:
+        """Whether only a route or method misses the SLO, and not the total."""
+        return self.slo.met and bool(self.missed)
 
     @property
     def is_borderline(self) -> bool:
         """Whether other seeds might well put it on the other side of the SLO."""
+        if self.missed:
+            return False
         budget = self.objective.error_budget
         is_within_reach = min(self.shares) / CLEAR_FACTOR < budget < max(self.shares) * CLEAR_FACTOR
         return self.objective.below_ms is not None and abs(self.share - budget) < self.half and is_within_reach
@@ -119,6 +134,11 @@ class Grid:
     def objective(self) -> Objective:
         """The SLO."""
         return Objective.model_validate(self.details["objective"])
+
+    @cached_property
+    def routes(self) -> tuple[RouteResult, ...]:
+        """The routes and methods with their names, but without results."""
+        return name_routes(self.document, self.details.get("routes", ()))
 
     @property
     def rows(self) -> range:

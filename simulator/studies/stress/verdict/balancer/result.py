@@ -21,6 +21,7 @@ from simulator.studies.stress.verdict.balancer.names import annotate_row, descri
 from simulator.studies.stress.verdict.log_gaps import describe_gap, report_gap
 from simulator.studies.stress.verdict.measures import LEGEND, MEASURES, describe_slo
 from simulator.studies.stress.verdict.model import Offer, StressResult, StressRow
+from simulator.studies.stress.verdict.routes import build_route_tables
 from simulator.studies.stress.verdict.tables import build_tables, count_passes
 
 MORE = (N_("Test again with {count} more strategy"), N_("Test again with {count} more strategies"))
@@ -99,9 +100,11 @@ def _add_verdict(grid: Grid, result: StressResult) -> StressResult:
     result = replace(result, report=report, focus=(keys[row], result.tests[test].key))
     if report.severity is Severity.UNDECIDED:
         return replace(result, caveat=report.findings[0].detail)
+    rows = tuple(replace(row, is_recommended=grid.leader != OWN_ROW and row.key == keys[grid.leader]) for row in result.rows)
     return replace(
         result,
-        rows=tuple(replace(row, is_recommended=grid.leader != OWN_ROW and row.key == keys[grid.leader]) for row in result.rows),
+        rows=rows,
+        report=replace(report, tables=(*report.tables, *build_route_tables(result.tests, rows))),
         passed=passed,
         caveat=verdict.write_caveat(grid, result.tests),
         names={keys[row]: name for row in (OWN_ROW, grid.leader) if (name := _find_name(grid, row, report.headline))},
