@@ -68,7 +68,7 @@ def test_the_counts_by_route_equal_a_recount_of_the_requests():
     totals = count_totals(config, 1, Order(20 * S, 0, 12, (pause,), late_ns=100 * MS, class_late_ns=list_class_limits_ns(routes)))
     requests, harmed = finish(options, [pause], duration_ns=20 * S).requests, 0
     for route in routes:
-        own = [row for row in requests if row["kind"] in route["classes"]]
+        own = [row for row in requests if row["class"] in route["classes"]]
         failed = [row for row in own if row["outcome"] not in ("ok", "in_system")]
         ages_ns = [(row["done_ns"] if row["outcome"] == "ok" else 20 * S) - row["sent_ns"] for row in own if row not in failed]
         late = sum(age_ns > route["late_ms"] * MS for age_ns in ages_ns)

@@ -92,7 +92,8 @@ def _clearly_misses(route: RouteTotals, objective: Objective) -> bool:
 def _merge(classes: Sequence[ClassTimes]) -> ClassTimes:
     requests = sum(times.requests for times in classes)
     mean_ms = sum(times.requests * times.mean_ms for times in classes) / requests if requests else 0.0
-    return ClassTimes(requests, mean_ms, max(times.slowest_ms for times in classes))
+    slowest_ms = max(times.slowest_ms for times in classes)
+    return ClassTimes(requests, round(mean_ms, 6), round(slowest_ms, 6))  # a rounding error must not reach the next step of the limit
 
 
 def _choose_limit_ms(config: Config, times: ClassTimes) -> float:
