@@ -171,7 +171,7 @@ def test_a_collapse_in_one_run_is_harm():
         Task("confirm", (), (0,)): measure_storm([20] * 10),
         Task("confirm", ("retry",), (0,)): measure_storm([900] + [20] * 9),
     }
-    assert find_harm(Evidence(results), "confirm", ("retry",), 0) == (0, "failed_or_late", 0.02, 0.108)
+    assert find_harm(Evidence(results), "confirm", ("retry",), 0) == (0, "failed_or_late", 0.02, 0.108, None)
 
 
 def test_a_harmful_candidate_is_repaired_by_a_change_that_is_useless_alone():

@@ -76,7 +76,9 @@ class Runner:
         self.events = self.requests = 0
 
     @classmethod
-    def from_plan(cls, details: Details, inputs: Mapping[str, Recording], beat: Beat, steps: int = STEPS, test: PlannedTest = CALM) -> "Runner":
+    def from_plan(
+        cls, details: Details, inputs: Mapping[str, Recording], beat: Beat, steps: int = STEPS, test: PlannedTest = CALM
+    ) -> "Runner":
         """It also counts by route and method. A threshold that the user gave applies to the total as it is."""
         runner = cls(choose_late_ms(test, details["late_ms"]), inputs, beat, steps)
         runner._routes = [route | {"late_ms": choose_late_ms(test, route["late_ms"])} for route in details.get("routes", ())]
