@@ -215,21 +215,40 @@ def read_proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
 def read_log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.Recording:
     """The log in the file `name`. `options` and `setup` describe the servers that wrote it."""
     from simulator.importers import logs
+
+    current, mapping = _describe_setup(options, setup), _load_mapping(name, options)
+    with open(name, "rb") as file, explain_failure(name, "log"):
+        return logs.read(file, Path(name).name, mapping, servers=options.today, current=current)
+
+
+def read_pool_logs(name: str, options: Options, setups: Sequence[proxies.ProxySetup]) -> logs.SplitLog:
+    """The same for several pools of one configuration. The file is read once."""
+    from simulator.importers import logs
+
+    currents, mapping = [_describe_setup(options, setup) for setup in setups], _load_mapping(name, options)
+    with open(name, "rb") as file, explain_failure(name, "log"):
+        return logs.read_pools(file, Path(name).name, currents, mapping)
+
+
+def _describe_setup(options: Options, setup: proxies.ProxySetup | None) -> logs.CurrentSetup:
+    from simulator.importers import logs
     from simulator.inputs.proxy_terms import strategy_for
 
     current = setup.current() if setup else logs.CurrentSetup()
     directive = strategy_for(options.today_strategy or "")
-    current = replace(
+    return replace(
         current,
         servers=options.today or current.servers,
         strategy=str(directive["name"]) if directive else options.today_strategy or current.strategy,
         workers=current.workers if options.workers is None else options.workers,
     )
+
+
+def _load_mapping(name: str, options: Options) -> dict[str, object] | None:
     mapping = loaded(options.mapping) if options.mapping else None
     if mapping is None:
         reject_other_kind(name, "log")
-    with open(name, "rb") as file, explain_failure(name, "log"):
-        return logs.read(file, Path(name).name, mapping, servers=options.today, current=current)
+    return mapping
 
 
 def log_summary(inputs: Inputs) -> dict[str, object]:

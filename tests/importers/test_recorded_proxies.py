@@ -1,5 +1,6 @@
 """Reports on proxy configurations, the options derived from them and the lines to change are as recorded."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -36,7 +37,7 @@ def test_report_and_scenario(pytestconfig, name):
     document, defaults = proxies.apply(setup, None), parse(scenario()).config
     options = {name: value for name, value in document["config"].items() if value != defaults.get(name)}
     shown = document | {"config": options, "proxy": checksum(document["proxy"])}
-    parts = {"report": report(setup), "current setup": setup.current(), "scenario, without defaults": shown}
+    parts = {"report": report(setup), "current setup": replace(setup.current(), routing=None), "scenario, without defaults": shown}
     assert_as_recorded(pytestconfig, FOLDER / f"proxy-{name}.txt", sections(parts, rows=4))
 
 

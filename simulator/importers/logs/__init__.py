@@ -5,12 +5,15 @@
    column names (vocabulary.py) and the shape of values (inference.py). The user's own mapping takes precedence.
 3. log.py parses the file: formats.py splits lines, selection.py keeps one row per request, and roles.py converts the cells.
    survey.py follows the other columns, failures.py finds the failed requests, and import_report.py lists what became of each column.
+   With a proxy configuration, trails.py notes what shows each row's pool and route, and pools.py gives each pool its rows.
 4. work.py determines each request's service demand, and reading.py assembles the Recording, with warnings from doubts.py.
 5. replay.py builds a load balancer scenario, or functions.py a serverless one.
 
 The file is read in one pass, with times as integer nanoseconds. A preview (preview.py) takes the same path as an import, so they agree.
 """
 
+from collections.abc import Sequence
+from dataclasses import replace
 from typing import BinaryIO
 
 from simulator.engine.words import N_
@@ -21,19 +24,19 @@ from simulator.importers.logs.hashes import source_role
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
 from simulator.importers.logs.not_traces import refuse_traces
+from simulator.importers.logs.pools import SplitLog, split_log, with_hash
 from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
 from simulator.importers.logs.provenance import OF_LINES, formats, provenance
 from simulator.importers.logs.reading import Source, head_rows, read_source
 from simulator.scenarios.recordings.current import MAX_WORKERS, CurrentSetup
 from simulator.scenarios.recordings.recording import Recording
 from simulator.importers.logs.replay import SERVERS_AT_MOST, readable, scenario
-from simulator.importers.logs.upstream_rows import as_asked, for_upstream
 from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.spelling import similar
 from simulator.parts.balancing.strategies import strategies
 
-__all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview",
-           "provenance", "read", "readable", "replay", "scenario", "source_role"]
+__all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "SplitLog", "figures", "formats", "parse_mapping",
+           "preview", "provenance", "read", "read_pools", "readable", "replay", "scenario", "source_role"]
 
 
 def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
@@ -45,7 +48,7 @@ def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None
     """
     limits = limits or Limits()
     source = Source(file if mapping else refuse_traces(file, limits), limits)
-    mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
+    mapping = with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     names, rows = head_rows(mapping, source.head)
     recording = _recording(source, filename, mapping, limits, servers, current)
     return Preview(mapping, columns_of(names, rows), first_rows(rows), recording)
@@ -56,14 +59,27 @@ def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, l
     """The Recording in `file`, called `filename`; servers as for `preview`. Mistake says what is wrong; status 413 where it is too large."""
     limits = limits or Limits()
     source = Source(file if mapping else refuse_traces(file, limits), limits)
-    mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
+    mapping = with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     return _recording(source, filename, mapping, limits, servers, current)
 
 
 def _recording(source: Source, filename: str, mapping: Mapping, limits: Limits, servers: int | None,
                current: CurrentSetup | None) -> Recording:
-    selecting = for_upstream(mapping, source.head, current)
-    return as_asked(read_source(source, _name(filename), selecting, limits, today(servers), _checked(current)), mapping, selecting)
+    servers, current = today(servers), _checked(current)
+    if current is None or current.routing is None:
+        return read_source(source, _name(filename), mapping, limits, servers, current)
+    pools = [replace(current, servers=servers or current.servers)]
+    return split_log(source, _name(filename), mapping, limits, pools).recordings[current.pool]
+
+
+def read_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], mapping: Mapping | dict | None = None,
+               limits: Limits | None = None) -> SplitLog:
+    """A Recording for each pool of one configuration, from one pass over `file`. currents: their setups. Raises Mistake as `read` does."""
+    limits = limits or Limits()
+    source = Source(file if mapping else refuse_traces(file, limits), limits)
+    for current in currents:
+        _checked(current)
+    return split_log(source, _name(filename), configured_mapping(mapping, source.head, currents[0].log_formats), limits, currents)
 
 
 def replay(recording: Recording, servers: int | None = None) -> dict:
@@ -88,12 +104,6 @@ def _checked(current: CurrentSetup | None) -> CurrentSetup | None:
         sentence = Phrase(N_("strategy must be one of: {names}."), names=", ".join(sorted(strategies())))
         raise Mistake("strategy", suggesting(sentence, similar(current.strategy, strategies())))
     return current
-
-
-def _with_hash(mapping: Mapping, current: CurrentSetup | None) -> Mapping:
-    """`mapping` with the hash of the current setup, if the log has the column for it."""
-    name = current.hash if current and mapping.hash is None else None
-    return mapping.model_copy(update={"hash": name}) if name and getattr(mapping, source_role(name)) else mapping
 
 
 def _name(filename: str) -> str:

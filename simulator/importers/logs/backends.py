@@ -75,7 +75,7 @@ def find_mixture(
     if counts := _count_backends(columns, servers, backends):
         return _describe_backends(counts, mapping) if len(counts) > 1 else None
     if not servers:
-        is_mixed = host and not current.is_only_pool and len(_list_frequent(columns["host"])) > 1
+        is_mixed = host and len(_list_frequent(columns["host"])) > 1
         return Mixture(Finding(str(host), "log_hosts")) if is_mixed else None
     if mapping.hash:  # it pins keys to servers
         return None

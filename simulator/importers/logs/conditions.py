@@ -89,11 +89,6 @@ def parse_condition(condition: str, columns: list[str], mapping: Mapping) -> Con
     raise Mistake("mapping.only", Phrase(sentence, condition=condition[:80], known=", ".join(dict.fromkeys([*roles, *columns]))[:1000]))
 
 
-def any_of(column: str, texts: Iterable[str]) -> str:
-    """The condition that `column` matches one of `texts`, which may have wildcards."""
-    return f"{column}=" + "|".join(text.replace("|", r"\|") for text in texts)
-
-
 def is_backend_and_server(text: str) -> bool:
     """Whether `text` has the form of HAProxy's backend/server."""
     return "/" in text and ":" not in text

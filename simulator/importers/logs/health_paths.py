@@ -50,7 +50,7 @@ def _list_pool(log: Requests, current: CurrentSetup) -> list[int]:
     """The logged servers that belong to the pool. Where addresses cannot tell, they are those of the busiest endpoint."""
     configured = set(current.addresses)
     members = [index for index, name in enumerate(log.servers) if name in configured]
-    may_mix_pools = current.other_addresses or current.foreign(log.servers) or 0 < len(configured) < len(log.servers)
+    may_mix_pools = current.foreign(log.servers) or 0 < len(configured) < len(log.servers)
     if members or may_mix_pools:
         return members
     assert log.server is not None and log.endpoint is not None, "the log has servers and paths"

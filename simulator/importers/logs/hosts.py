@@ -8,12 +8,13 @@ import numpy as np
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.unused import is_harmless
 from simulator.importers.logs.values import Numbering
-from simulator.importers.logs.vocabulary import plain
+from simulator.importers.logs.vocabulary import is_application_log, plain
 from simulator.scenarios.recordings.columns import Column
 
 _HOST_COLUMN = re.compile(r"(.*_)?((http|request|cs)_host|server_name|vhost|authority|domain_name|host_header)|url_(domain|host)")
 _URL_COLUMN = re.compile(r"(?:^|\.)url\Z", re.I)
 _HOST = re.compile(r'"?(?:(https?://)(?:[^/@]{0,500}@)?)?([\w.-]{1,253})')
+_AUTHORITY = re.compile(r'"?(?:https?://(?:[^/@]{0,500}@)?)?((?:[\w.-]{1,253}|\[[\w:.]{2,60}\])(?::\d{1,5})?)')
 
 
 class Hosts(Numbering):
@@ -43,6 +44,17 @@ def count_sites(column: str, cells: Sequence[str]) -> int:
     sites = Hosts()
     sites.number(column, cells)
     return len(sites)
+
+
+def read_authority(cell: str) -> str:
+    """The host in a Host header or URL, in lower case and with its port; empty if the cell has none."""
+    found = _AUTHORITY.match(cell)
+    return found[1].lower() if found and found[1] != "-" else ""
+
+
+def is_requested_host(column: str, columns: Sequence[str]) -> bool:
+    """Whether routes may be chosen by one of `list_host_columns`. In an application's log, a bare "host" is the machine."""
+    return plain(column) != "host" or not is_application_log(columns)
 
 
 def read_host(column: str, cell: str) -> str:

@@ -55,6 +55,7 @@ KNOWN: dict[str, Known] = {
             "status": "status",
             "method": "request.method",
             "path": "request.uri",
+            "server": ("upstream_addr",),
             "client": ("request.client_ip", "request.remote_ip"),
         },
         marks=("ts", "duration", "status", "request.uri"),

@@ -1,6 +1,7 @@
 """Parses a request log into columns."""
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
 from functools import partial
 from operator import itemgetter
 
@@ -20,9 +21,11 @@ from simulator.importers.logs.remarks import check, no_requests, none_selected, 
 from simulator.importers.logs.roles import Roles
 from simulator.importers.logs.source import Source
 from simulator.importers.logs.ticks import coarse_tick, spread
+from simulator.importers.logs.trails import Trails
 from simulator.importers.logs.values import BAD
 from simulator.importers.report.entries import Finding, condensed, with_finding
 from simulator.importers.report.rows import warnings_of
+from simulator.scenarios.import_report import ImportEntry
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.columns import Column, Columns, numbered, slices
 from simulator.scenarios.recordings.current import CurrentSetup
@@ -34,18 +37,83 @@ Reporter = Callable[[Columns, int], Iterable[Finding]]
 """From the columns and the number of rejected rows to the findings of the import report."""
 
 
+@dataclass
+class ParsedLog:
+    """The rows of a log in the order of the file, or those of one pool, with the warnings and the import report so far."""
+
+    mapping: Mapping
+    roles: Roles
+    columns: Columns
+    warnings: list[Phrase]
+    entries: list[ImportEntry]
+    refused: list[tuple[int, Phrase]]
+    refused_total: int
+
+    def list_requests(self, current: CurrentSetup | None, is_one_pool: bool = False) -> Requests:
+        """All requests, sorted by start time and shifted so that the first starts at 0. This rewrites the columns."""
+        columns, mapping, roles, warnings, entries = self.columns, self.mapping, self.roles, self.warnings, self.entries
+        endpoints, servers = _number(columns, roles)
+        host = roles.survey.host
+        is_one_pool |= not roles.selection.listed.isdisjoint((host, mapping.backend, mapping.server))  # a row condition lists the pool
+        if not is_one_pool and (mixture := find_mixture(columns, servers, roles.backends, host, mapping, current or CurrentSetup())):
+            warnings += filter(None, [mixture.warning])
+            entries = with_finding(entries, mixture.finding)
+        columns.pop("host", None)
+        if "queued" in columns and columns["queued"].max() <= 0:
+            del columns["queued"]
+        tick = _spread(columns, mapping) if mapping.spread else 0
+        offset = _sort_by_start(columns, mapping)
+        reading = Reading(
+            mapping.format,
+            mapping.model_dump(mode="json"),
+            mapping.time_is,
+            tick,
+            "response" if "duration" in columns else "none",
+            self.refused,
+            self.refused_total,
+            warnings + [spread_remark(tick)] * bool(tick) + warnings_of(map(without_nested_keys, entries)),
+            entries,
+        )
+        return Requests(
+            columns["time"],
+            reading,
+            offset,
+            columns.get("duration"),
+            columns.get("upstream"),
+            columns.get("demand"),
+            columns.get("endpoint"),
+            endpoints,
+            columns.get("status"),
+            columns.get("key"),
+            server=columns.get("server"),
+            servers=servers,
+            attempts=columns.get("attempts"),
+            line=columns.get("line"),
+            queued_ns=columns.get("queued"),
+            hashed=columns.get(f"hashed by {mapping.hash}"),
+            failed=columns.get("failed"),
+            method=columns.get("method"),
+            health=columns.get("health"),
+            kind=columns.get("kind"),
+        )
+
+
 def read_requests(
     source: Source, mapping: Mapping | None = None, limits: Limits | None = None, current: CurrentSetup | None = None
 ) -> Requests:
     """Read the requests in `source`, detecting the mapping if none is given. Raises Mistake if no row can be parsed."""
-    mapping = mapping or propose(source.head)
+    return parse_log(source, mapping or propose(source.head), limits or Limits()).list_requests(current)
+
+
+def parse_log(source: Source, mapping: Mapping, limits: Limits, trails: Trails | None = None, hash_names: Sequence[str] = ()) -> ParsedLog:
+    """The single pass over the file. For the last two arguments, see Roles."""
     parser = cutter(mapping, source.head)
-    roles = Roles(mapping, parser, source.head)
-    log = _Log((limits or Limits()).max_rows)
+    roles = Roles(mapping, parser, source.head, trails, hash_names)
+    log = _Log(limits.max_rows)
     for rows in roles.selection.requests(parser.cut(source.texts(), roles.indices)):
         log.add(rows, roles)
     roles.survey.check()
-    return log.requests(mapping, roles, partial(findings, mapping, parser, source.head, roles), current)
+    return log.finish(mapping, roles, partial(findings, mapping, parser, source.head, roles))
 
 
 class _Log:
@@ -70,7 +138,11 @@ class _Log:
                 self._refused_total += int(bad.sum())
                 refused += [(rows.lines[at], roles.reason(rows.columns, at)) for at in np.flatnonzero(bad)[:REFUSED_SHOWN]]
             read_cells = partial(roles.survey.read_column, rows.columns)
-            dropped = bad | roles.survey.streams.leave_out(columns, read_cells)
+            upgrades, event_streams = roles.survey.streams.leave_out(columns, read_cells)
+            if roles.trails:
+                roles.trails.upgrades.update(columns["trail"][upgrades].tolist())
+                roles.trails.event_streams.update(columns["trail"][event_streams].tolist())
+            dropped = bad | upgrades | event_streams
             hits = roles.survey.cache.leave_out(columns, read_cells) & ~dropped
             if hits.any() and not self._columns.count:  # in case no other request follows
                 self._hits.add({name: column[hits] for name, column in columns.items()})
@@ -82,8 +154,8 @@ class _Log:
         if (self._columns.count or self._hits.count) + self._refused_total > self._limit:
             raise Mistake("file", Phrase(N_("The file has more than {most:,} rows."), most=self._limit), status=413)
 
-    def requests(self, mapping: Mapping, roles: Roles, report: Reporter, current: CurrentSetup | None) -> Requests:
-        """All requests, sorted by start time and shifted so that the first starts at 0."""
+    def finish(self, mapping: Mapping, roles: Roles, report: Reporter) -> ParsedLog:
+        """Settle what depends on all rows: units, dates and failures."""
         columns = self._columns
         if self._hits.count and not columns.count:  # in a log of hits alone, the caches are the servers
             columns = self._hits
@@ -99,49 +171,7 @@ class _Log:
         warnings = remarks(columns, self._refused_total, mapping, roles)
         entries = condensed(report(columns, self._refused_total))
         _settle_failures(columns, mapping, roles)
-        endpoints, servers = _number(columns, roles)
-        host = roles.survey.host
-        is_selected = not roles.selection.listed.isdisjoint((host, mapping.backend, mapping.server))  # a row condition lists the pool
-        if not is_selected and (mixture := find_mixture(columns, servers, roles.backends, host, mapping, current or CurrentSetup())):
-            warnings += filter(None, [mixture.warning])
-            entries = with_finding(entries, mixture.finding)
-        columns.pop("host", None)
-        if "queued" in columns and columns["queued"].max() <= 0:
-            del columns["queued"]
-        tick = _spread(columns, mapping) if mapping.spread else 0
-        offset = _sort_by_start(columns, mapping)
-        reading = Reading(
-            mapping.format,
-            mapping.model_dump(mode="json"),
-            mapping.time_is,
-            tick,
-            "response" if "duration" in columns else "none",
-            self._refused,
-            self._refused_total,
-            warnings + [spread_remark(tick)] * bool(tick) + warnings_of(map(without_nested_keys, entries)),
-            entries,
-        )
-        return Requests(
-            columns["time"],
-            reading,
-            offset,
-            columns.get("duration"),
-            columns.get("upstream"),
-            columns.get("demand"),
-            columns.get("endpoint"),
-            endpoints,
-            columns.get("status"),
-            columns.get("key"),
-            server=columns.get("server"),
-            servers=servers,
-            attempts=columns.get("attempts"),
-            line=columns.get("line"),
-            queued_ns=columns.get("queued"),
-            hashed=columns.get("hashed"),
-            failed=columns.get("failed"),
-            method=columns.get("method"),
-            health=columns.get("health"),
-        )
+        return ParsedLog(mapping, roles, columns, warnings, entries, self._refused, self._refused_total)
 
 
 def _sort_by_start(columns: Columns, mapping: Mapping) -> int:

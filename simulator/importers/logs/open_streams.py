@@ -20,6 +20,8 @@ _CONTENT_TYPE = re.compile(r"content.?type\W*o?$", re.I)
 _CADDY_CONTENT_TYPE = "resp_headers.Content-Type"
 _MAX_COLUMNS = 4
 
+Rows = NDArray[np.bool_]
+
 
 class OpenStreams:
     """upgrades, event_streams: how many rows were left out. content_types: the columns that may show an event stream."""
@@ -32,8 +34,8 @@ class OpenStreams:
         self._status = str(mapping.status)
         self._is_traefik = mapping.format.startswith("traefik")
 
-    def leave_out(self, columns: dict[str, Column], read_cells: Callable[[str], Sequence[str]]) -> NDArray[np.bool_]:
-        """Count the open streams of a chunk, and return which rows they are."""
+    def leave_out(self, columns: dict[str, Column], read_cells: Callable[[str], Sequence[str]]) -> tuple[Rows, Rows]:
+        """Count the open streams of a chunk, and return which rows are upgrades and which event streams."""
         no_rows = np.zeros(len(columns["time"]), np.bool_)
         is_get = columns["method"] == METHODS.index("GET") if "method" in columns else no_rows
         is_upgrade = is_event_stream = no_rows
@@ -47,7 +49,7 @@ class OpenStreams:
             is_event_stream = is_event_stream | (has_type & is_get & ~is_upgrade)
         self.upgrades += int(is_upgrade.sum())
         self.event_streams += int(is_event_stream.sum())
-        return is_upgrade | is_event_stream
+        return is_upgrade, is_event_stream
 
     def list_findings(self) -> Iterator[Finding]:
         """The rows of the import report."""

@@ -17,7 +17,7 @@ from simulator.scenarios.recordings.methods import IDEMPOTENT, measure_unrepeate
 from simulator.scenarios.recordings.recording import Recording, read_facts
 from simulator.scenarios.recordings.requests import Requests
 from simulator.importers.logs.source import Source
-from simulator.importers.logs.upstream_rows import drop_own_responses
+from simulator.importers.logs.own_responses import drop_own_responses
 from simulator.importers.logs.work import work_of
 
 __all__ = ["Source", "head_rows", "read_source", "recorded"]

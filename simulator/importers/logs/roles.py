@@ -15,7 +15,7 @@ from simulator.importers.logs.formats import Cutter
 from simulator.importers.logs.haproxy_detection import timer_doubt
 from simulator.importers.logs.hashes import hashes, source_role
 from simulator.importers.logs.health_paths import match_health_paths
-from simulator.importers.logs.hosts import Hosts
+from simulator.importers.logs.hosts import Hosts, is_requested_host
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import column_indices, first_rows
 from simulator.importers.logs.mapping import Mapping
@@ -23,6 +23,7 @@ from simulator.importers.logs.methods import parse_methods
 from simulator.importers.logs.selection import Selection
 from simulator.importers.logs.servers import Servers, are_addresses, attempts_after_retries
 from simulator.importers.logs.survey import Survey
+from simulator.importers.logs.trails import Trails
 from simulator.importers.logs.unit_evidence import notation, upstream_scale
 from simulator.importers.logs.units import length_seconds, time_unit
 from simulator.importers.logs.values import BAD, CachedParser, Column, Times, codes, decimal_mark, demands, lengths
@@ -41,9 +42,10 @@ class Roles:
     notation: how the durations are written (see unit_evidence).
     doubt: a warning if rows may not be separate requests or their times may be inexact, or None.
     summed: the rows whose upstream time is the sum of several attempts, in a log without the servers that would tell them apart.
+    trails: numbers the rows for their pools, if a configuration came with the log. hash_names: the hashes that those pools use.
     """
 
-    def __init__(self, mapping: Mapping, parser: Cutter, head: list[str]):
+    def __init__(self, mapping: Mapping, parser: Cutter, head: list[str], trails: Trails | None = None, hash_names: Sequence[str] = ()):
         self.indices: list[int] = []
         self.endpoints = Endpoints()
         self.summed = 0
@@ -51,8 +53,9 @@ class Roles:
         self.backends, self.hosts = Backends(), Hosts()
         known = KNOWN.get(mapping.format)
         self._at = {role: self._resolved(role) for role in _ROLES if getattr(mapping, role)}
-        if mapping.hash:
-            self._at[source_role(mapping.hash)] = self._resolved(source_role(mapping.hash))
+        self.trails, self._hash_names = trails, [mapping.hash] if mapping.hash else hash_names
+        for name in self._hash_names:
+            self._at[source_role(name)] = self._resolved(source_role(name))
         if known and known.started in parser.columns and mapping.time_is == "end" and "duration" in self._at:
             self._at["started"] = [self._index(parser.columns.index(known.started))]
         whole = list(zip(*first_rows(parser, head), strict=True))
@@ -161,9 +164,17 @@ class Roles:
                 found["attempts"] = np.where(counted > 1, counted, found["attempts"])
         if "queued" in self._at:
             found["queued"] = np.maximum(self._length("queued", cells), UNKNOWN)
-        if name := self._mapping.hash:
-            found["hashed"] = hashes(name, self._uris(cells) if source_role(name) == "path" else cells[self._at["client"][0]])
+        for name in self._hash_names:
+            found[f"hashed by {name}"] = hashes(name, self._uris(cells) if source_role(name) == "path" else cells[self._at["client"][0]])
+        if self.trails:
+            found["trail"] = self._number_trails(self.trails, cells)
         return found
+
+    def _number_trails(self, trails: Trails, cells: Cells) -> Column:
+        missing, host = [""] * len(cells[0]), self.survey.host
+        hosts = self.survey.read_column(cells, host) if host and is_requested_host(host, self._names) else missing
+        servers, backends = (self._joined(role, cells) if role in self._at else missing for role in ("server", "backend"))
+        return trails.number(hosts, self._requests(cells) if "path" in self._at else missing, servers, backends)
 
     def _uris(self, cells: Cells) -> Sequence[str]:
         """The request line or URI of each row, with the query if only its own column has it."""

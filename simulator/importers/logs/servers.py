@@ -56,8 +56,16 @@ class Servers:
         return number * (_MAX_ATTEMPTS + 1) + min(len(tried), _MAX_ATTEMPTS)
 
     def _number(self, name: str) -> int:
-        name = re.sub(r"^[a-z0-9]+://|/$", "", "".join(filter(str.isprintable, name[:200])))
-        return self._numbers[name]
+        return self._numbers[_tidy(name)]
+
+
+def read_last_server(text: str) -> str:
+    """The name in a cell for the last attempt, which may be that of a pool without a server."""
+    return _tidy(_names(text)[-1])
+
+
+def _tidy(name: str) -> str:
+    return re.sub(r"^[a-z0-9]+://|/$", "", "".join(filter(str.isprintable, name[:200])))
 
 
 def attempts_after_retries() -> CachedParser:

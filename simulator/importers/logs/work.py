@@ -263,7 +263,7 @@ def _estimated(log: Requests, current: CurrentSetup) -> Work:
     if current.servers and not current.workers:
         observed, candidates = with_more_workers(observed, candidates)
     start, response = log.start_ns[timed_rows], log.duration_ns[timed_rows]
-    if not candidates:
+    if not candidates or len(start) < 2:
         return _as_logged(response, timed_rows, observed, current)
     found = candidates[0]
     work = found.work.copy()

@@ -11,6 +11,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, name_of
 from simulator.importers.proxies.joined_files import Places, relocate_errors
 from simulator.importers.proxies.located import LocatedConfiguration
+from simulator.importers.proxies.log_routing import LogRouting
 from simulator.importers.proxies.nginx.outline import find_position
 from simulator.importers.proxies.nginx.selection import Configuration as NginxConfiguration
 from simulator.importers.proxies.pools import Survey, select, survey_pools
@@ -108,8 +109,8 @@ class ProxySetup:
             weights=tuple(float(server.weight) for server, _ in active),
             addresses=tuple(address for _, address in active),
             log_formats=tuple(dict.fromkeys(self.selection.log_formats)),
-            other_addresses=tuple(set(self.selection.others_logged_as) - set(self.selection.logged_as)),
-            is_only_pool=len(self.configuration.names()) == 1,
+            routing=LogRouting(self.product, self.configuration),
+            pool=self.upstream,
         )
 
 

@@ -2,7 +2,9 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+
+from simulator.scenarios.recordings.placement import Routing
 
 MAX_WORKERS = 1000
 
@@ -20,8 +22,7 @@ class CurrentSetup:
     addresses: the configured servers as a log names them. They are never stored.
     hash: the value for Mapping.hash, applied if the log has the column that it needs.
     log_formats: the configuration's format strings, one of which may describe the log.
-    other_addresses: the servers of the configuration's other upstreams, whose requests are left out.
-    is_only_pool: the configuration has no other upstream, so all of its hosts share these servers.
+    routing: that of the whole configuration, which finds this pool's requests in the log. pool: its name there, which is never stored.
     """
 
     servers: int | None = None
@@ -31,8 +32,8 @@ class CurrentSetup:
     addresses: tuple[str, ...] = ()
     hash: str | None = None
     log_formats: tuple[str, ...] = ()
-    other_addresses: tuple[str, ...] = ()
-    is_only_pool: bool = False
+    routing: Routing | None = field(default=None, repr=False, compare=False)
+    pool: str = ""
 
     def foreign(self, logged: Sequence[str]) -> int:
         """How many of the logged servers are not configured. 0 if that is unknown, as for host names that a log shows resolved."""

@@ -5,7 +5,7 @@ import pickle
 
 import pytest
 
-from simulator.importers.logs.conditions import any_of, parse_condition
+from simulator.importers.logs.conditions import parse_condition
 from simulator.importers.logs.mapping import parse_mapping
 from simulator.scenarios.mistake import Mistake, kept
 from tests.importers.logs.reading import read
@@ -50,11 +50,11 @@ def test_cells_that_a_condition_accepts(condition, accepted, rejected):
 
 def test_a_condition_lists_up_to_a_thousand_addresses():
     addresses = [f"[2001:0db8:0000:0000:0000:0000:0000:{number:04x}]:8080" for number in range(1001)]
-    condition = any_of("server", addresses[:1000])
+    condition = "server=" + "|".join(addresses[:1000])
     assert passes(condition, addresses[999]) and not passes(condition, addresses[1000])
     for texts in (addresses, [f"*{number}" for number in range(21)]):
         with pytest.raises(Mistake, match="1,000 alternatives"):
-            passes(any_of("server", texts), "")
+            passes("server=" + "|".join(texts), "")
 
 
 def haproxy_log():

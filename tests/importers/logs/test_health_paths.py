@@ -40,8 +40,8 @@ def test_path(rows, path, current):
 
 
 def test_host_names_cannot_tell_two_pools_apart():
-    current = CurrentSetup(addresses=("app:80",), other_addresses=("admin:80",))
-    assert imported([f"GET,/healthz,200,{OWN}"], current).health_path == ""
+    current = CurrentSetup(addresses=("app:80",))
+    assert imported([f"GET,/healthz,200,{OTHER}"], current).health_path == ""
 
 
 def test_path_is_stored_but_no_part_of_the_digest():
