@@ -31,6 +31,8 @@ _SUFFIXES: dict[ProductKey, tuple[str, ...]] = {
 }
 _BACKUP = re.compile(r"(?:~|\.(?:bak|backup|old|orig|rej|save|swp|default|disabled|example|sample|dpkg-\w+|rpm\w+|patch|diff|md|log))$")
 _TEMPLATE = re.compile(r"\.(?:j2|jinja2?|template|tmpl|tpl|ctmpl|erb)$")
+_ENVOY_BOOTSTRAP = re.compile(r"""(?mi)^[^#\n]{0,80}?\b(?:static|dynamic)_?resources["']?[ \t]*:""")
+_ENVOY_SERVER = re.compile(r"""(?mi)^[^#\n]{0,80}?\b(?:ads|api_?config_?source)["']?[ \t]*:""")
 _TRAEFIK_SECTION = re.compile(r"""(?mi)^(?:[ \t]*\[+)?["']?(?:http|tcp|entryPoints)["']?[ \t]*[:.\]]""")
 
 
@@ -106,10 +108,17 @@ def _find_top_files(files: IncludedFiles) -> tuple[ProductKey, list[str]]:
     paths = _list_traefik_files(files) if product == "traefik" else _list_own_files(product, heads, recognised)
     if not paths:
         raise _explain_absence(files, [path for path in heads if _TEMPLATE.search(path)])
-    whole = [path for path in paths if product == "nginx" and re.search(_MAIN_FILES["nginx.conf"], heads[path])]
+    whole = [path for path in paths if _is_whole(product, heads.get(path, ""))]
     if len(whole) > 1:
         raise _ask_for_one(files, whole)
     return product, whole or paths
+
+
+def _is_whole(product: ProductKey, text: str) -> bool:
+    """Whether a file names all others that belong to it. What Envoy gets from an xDS server may have been saved beside its bootstrap."""
+    if product == "envoy":
+        return bool(_ENVOY_BOOTSTRAP.search(text)) and not _ENVOY_SERVER.search(text)
+    return product == "nginx" and bool(re.search(_MAIN_FILES["nginx.conf"], text))
 
 
 def _list_own_files(product: ProductKey, heads: Mapping[str, str], recognised: Mapping[str, ProductKey]) -> list[str]:

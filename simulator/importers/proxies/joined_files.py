@@ -2,7 +2,7 @@
 
 import re
 from bisect import bisect_right
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import NamedTuple, TypeVar
 
@@ -38,8 +38,8 @@ class Part(NamedTuple):
 class Places:
     """Finds the file that a line of the joined text is from. Other places stay as they are."""
 
-    def __init__(self, text: str = "") -> None:
-        self.parts = list_parts(text)
+    def __init__(self, text: str = "", parts: Sequence[Part] = ()) -> None:
+        self.parts = parts or list_parts(text)
         self._offsets = [part.offset for part in self.parts]
 
     def locate(self, file: str, line: int) -> Place:

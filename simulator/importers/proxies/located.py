@@ -24,7 +24,8 @@ class LocatedConfiguration:
         """What applies to one upstream. Raises Mistake."""
         with relocate_errors(self._places.locate_line):
             selection = self._joined.select(name) if position is None else self._joined.select(name, position)
-        selection.places = self._places
+        if not selection.places.parts:  # Envoy's also has the files that the joined ones name
+            selection.places = self._places
         return selection
 
     def list_routes(self) -> list[Route]:

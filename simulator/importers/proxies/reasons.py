@@ -248,6 +248,7 @@ REASONS = {
     "other_upstream": Reason("ignored", N_("Not the selected upstream.")),
     "not_included": Reason("ignored", N_("The included files were not read. Use the output of nginx -T to have them all."), True),
     "not_imported": Reason("ignored", N_("The imported file or snippet was not read. Paste its lines into this file."), True),
+    "no_xds_file": Reason("ignored", N_("The file that it names was not found. Put it beside this one, or upload both together."), True),
     "dynamic_unchecked": Reason("ignored", N_("Caddy runs no active health checks on dynamic upstreams."), True),
     "static_fallback": Reason("ignored", N_("Used only if the lookup of the dynamic upstreams fails.")),
     "defined_elsewhere": Reason("ignored", N_("Refers to a definition that is not in this file, so it is not simulated."), True),

@@ -14,7 +14,7 @@ from simulator.systems.load_balancer.config import SERVERS_AT_MOST
 
 Words = Sequence[str]
 DataPath = tuple[str | int, ...]
-"""The keys and indices that lead to a value in a list of YAML documents."""
+"""The keys and indices that lead to a value: its file, its YAML document, and on within that."""
 _NAMES_LISTED = 30
 
 

@@ -27,7 +27,7 @@ _COMMENT = re.compile(r"^[ \t]*#.*$", re.M)
 _SIGNS: dict[ProductKey, re.Pattern[str]] = {
     "envoy": re.compile(
         r"""(?:^|[{,])[ \t-]{0,80}["']?(?:static_?resources|dynamic_?resources|load_?assignment|lb_?policy|lb_?endpoints
-        |filter_?chains)["']?[ \t]*:|type\.googleapis\.com/envoy\.(?:admin|api|config\.(?:cluster|listener))""",
+        |filter_?chains)["']?[ \t]*:|type\.googleapis\.com/envoy\.(?:admin|api|config\.(?:cluster|listener|route))""",
         re.M | re.I | re.X,
     ),
     "nginx": re.compile(

@@ -54,7 +54,7 @@ def edits(plan: Plan) -> list[Edit]:
             removed: JsonValue = old_fields if any(step.result for step in steps) else {name: OMITTED}
             found.append(
                 Edit(
-                    "",
+                    written[0].original.file if written else "",
                     written[0].directive.line if written else None,
                     _text(removed, as_json),
                     _text(nest_fields([words for step in changed for words in step.result]), as_json),

@@ -29,8 +29,8 @@ _LITERALS: dict[str, JsonValue] = {
 }
 
 
-def change_data(documents: list[JsonValue], plan: Plan) -> None:
-    """Make the plan's changes in `documents`."""
+def change_data(documents: Json, plan: Plan) -> None:
+    """Make the plan's changes in `documents`, which has a list for each file."""
     changed = [step for step in plan.steps if step.is_changed]
     fields = [step for step in changed if step.directive.words[0] not in ("endpoint", "stateful_session")]
     written = {words[0] for step in plan.steps for words in step.result if words}
@@ -58,7 +58,7 @@ def make_endpoint(words: Words) -> Json:
     return {"endpoint": {"address": address if host else {"pipe": {"path": port}}}, **fields}
 
 
-def _find_blocks(documents: list[JsonValue], plan: Plan) -> dict[Scope, Json]:
+def _find_blocks(documents: Json, plan: Plan) -> dict[Scope, Json]:
     blocks = {step.directive.scope: _as_mapping(_follow(documents, step.original.path)) for step in plan.find(*_HEADERS)}
     if "process" in blocks:
         blocks["process"] = _enter(blocks["process"], "typed_config")
@@ -141,7 +141,7 @@ def _remove(block: Json, path: str, written: set[str]) -> None:
         block = _enter(block, name)
 
 
-def _change_entry(documents: list[JsonValue], step: Step, cluster: Json) -> None:
+def _change_entry(documents: Json, step: Step, cluster: Json) -> None:
     """Replace an endpoint or a filter with the plan's entries."""
     *_, list_name, index = step.original.path
     entries, old = _follow(documents, step.original.path[:-1]), _as_mapping(_follow(documents, step.original.path))

@@ -6,19 +6,20 @@ from itertools import islice
 from pathlib import Path
 
 from simulator.engine.words import N_
+from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies import redaction, routing
 from simulator.importers.proxies.envoy import vocabulary
-from simulator.importers.proxies.envoy.document import load
 from simulator.importers.proxies.envoy.resources import CLUSTER_FIELDS, Resources
 from simulator.importers.proxies.envoy.routes import Route, describe_requests, find_check_host
 from simulator.importers.proxies.envoy.routing import Router
+from simulator.importers.proxies.envoy.split_files import SplitFiles
 from simulator.importers.proxies.envoy.unread import filter_name, unread, unread_filters
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
 from simulator.importers.proxies.role_checks import Setting, find_role_checks
 from simulator.importers.proxies.selection import DataPath, Original, Selection, Words, choose, may_hide_servers
-from simulator.importers.proxies.tree import Value, is_json
-from simulator.scenarios.mistake import Mistake
+from simulator.importers.proxies.tree import Value
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding, Scope
 
 _STATUSES = ("UNKNOWN", "HEALTHY", "UNHEALTHY", "DRAINING", "TIMEOUT", "DEGRADED")
@@ -46,13 +47,14 @@ _PROTOCOL_GROUPS = {
 
 
 class Configuration:
-    """The clusters and routes of a file."""
+    """The clusters and routes of a file, and of the files that it names."""
 
     def __init__(self, text: str, include_root: Path | None = None, files: dict[str, bytes] | None = None) -> None:
-        self._is_json = is_json(text)
-        self._mappings = list(load(text).walk())
+        self._files = SplitFiles(text, include_root, {} if files is None else files)
+        self._mappings = self._files.mappings
         self._resources = Resources(self._mappings)
         self._bootstraps = [value for value in self._mappings if value.fields.keys() & _RESOURCES]
+        self._file_rows = sorted(self._files.findings, key=lambda found: found.reason == "included")[:_OTHERS_LISTED]
         unrouted = set() if self._resources.routes.keys() & self._resources.clusters.keys() else self._resources.services
         self._clusters = {name: cluster for name, cluster in self._resources.clusters.items() if name not in unrouted}
 
@@ -60,6 +62,9 @@ class Configuration:
         """The clusters. If no route shows which ones get traffic, those that Envoy itself calls are left out."""
         if not self._clusters and any(value.at("kind").text in ("ConfigMap", "Secret") for value in self._mappings):
             raise Mistake("file", N_("This is a Kubernetes ConfigMap. Save the Envoy configuration in it as a file of its own."))
+        if not self._clusters and self._files.missing:
+            sentence = N_("The Envoy configuration names files that were not found: {names}. Put them beside it, or upload them with it.")
+            raise Mistake("file", Phrase(sentence, names=name_list(list(dict.fromkeys(self._files.missing)), 5)))
         if not self._clusters:
             raise Mistake(
                 "file", N_("The Envoy configuration has no clusters. If they come from xDS, use the output of /config_dump?include_eds.")
@@ -81,14 +86,14 @@ class Configuration:
     def select(self, wanted: str | None, position: int | None = None) -> Selection:
         """The fields of one cluster and of its route at `position`, or else of the first that is likely to carry most traffic."""
         name = wanted if wanted in self._clusters else choose(self.names(), wanted, self._resources.routes)
-        cluster, selection, routes = self._clusters[name], Selection(name), self._resources.routes.get(name, [])
+        cluster, selection, routes = self._clusters[name], Selection(name, places=self._files.places), self._resources.routes.get(name, [])
         assignment = cluster.fields.get("load_assignment") or self._resources.assignments.get(
             cluster.at("eds_cluster_config", "service_name").text or name, Value()
         )
         _add_endpoints(selection, cluster, assignment)
         selection.label = redaction.identifier(name, selection.addresses)
         header = Original([], f"cluster {name}", path=cluster.path)
-        selection.add("pool", ["cluster", selection.label, *(["json"] if self._is_json else [])], ("", cluster.line), header)
+        selection.add("pool", ["cluster", selection.label, *(["json"] if self._files.is_json(cluster) else [])], ("", cluster.line), header)
         _add_cluster(selection, cluster)
         selection.findings += find_role_checks(list(_check_settings(cluster, assignment)), selection.addresses)
         if routes:
@@ -98,6 +103,7 @@ class Configuration:
             _add_other_routes(selection, route, [other for other in routes if other is not route])
         else:
             selection.findings.append(finding("route", "no_route"))
+        selection.findings += self._file_rows
         for bootstrap in self._bootstraps:
             selection.findings += unread(bootstrap, _RESOURCES)
         others = islice((other for other in self._resources.clusters.values() if other is not cluster), _OTHERS_LISTED)
@@ -114,14 +120,13 @@ class Configuration:
         listed: dict[int, list[routing.Route]] = {}
         for route, pool, position in sorted(found, key=lambda each: each[0].entry.line):
             name, kind, shares = described[id(route.entry)]
-            listed.setdefault(id(route.entry), []).append(
-                routing.Route(pool, position, name, kind, "", route.entry.line, shares.get(pool, 1))
-            )
+            place = self._files.places.locate_line(route.entry.line)
+            listed.setdefault(id(route.entry), []).append(routing.Route(pool, position, name, kind, *place, shares.get(pool, 1.0)))
         return listed
 
     @cached_property
     def _router(self) -> Router:
-        return Router(self._resources, self._listed, lambda line: ("", line))
+        return Router(self._resources, self._listed, self._files.places.locate_line)
 
     def _name_route(self, route: Route, has_sites: bool) -> str:
         if route.is_tcp:

@@ -11,17 +11,16 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import shortened
-from simulator.importers.proxies.envoy.patching import change_data
 from simulator.importers.proxies.included_files import UPLOAD
 from simulator.importers.proxies.joined_files import rejoin_files, split_files
 from simulator.importers.proxies.nginx.outline import find_position, list_settings
 from simulator.importers.proxies.patching import lines
+from simulator.importers.proxies.patching.envoy_files import edit_files
 from simulator.importers.proxies.patching.hunks import write_diff
 from simulator.importers.proxies.patching.new_servers import LEFT_OUT, activate_servers, mark_servers, show_servers
 from simulator.importers.proxies.patching.quoting import FileDiff, list_private_words
 from simulator.importers.proxies.patching.record import check_origin
 from simulator.importers.proxies.patching.text import Files, Source, make_relative
-from simulator.importers.proxies.patching.tree import Tree
 from simulator.importers.proxies.patching.unsharing import list_copies
 from simulator.importers.proxies.plan import Plan
 from simulator.importers.proxies.pools import select, survey_pools
@@ -257,11 +256,7 @@ def _list_common(setup: ProxySetup) -> list[tuple[int, Original]]:
 
 def _edit(setup: ProxySetup, plan: Plan, files: Files) -> Iterator[tuple[str, bytes]]:
     if setup.product == "envoy":
-        source = Source(files[MAIN])
-        tree = Tree(source.text)
-        documents = tree.load()
-        change_data(documents, plan)
-        yield MAIN, source.apply(tree.rewrite(documents))
+        yield from edit_files(plan, files).items()
         return
     edits = PRODUCTS[setup.product].edits(plan)
     is_toml = any(step.directive.words[-1] == "toml" for step in plan.find("http", "tcp"))
