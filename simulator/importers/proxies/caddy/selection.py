@@ -76,9 +76,9 @@ class Configuration:
         imports = [routing.Unevaluated("import", *node.place) for node in self._unresolved]
         return list(dict.fromkeys([*imports, *self._router.list_unevaluated()]))
 
-    def select(self, wanted: str | None, position: int | None = None) -> Selection:
+    def select(self, wanted: str, position: int | None = None) -> Selection:
         """What applies to one upstream, with the handler at `position`, or else the first that is likely to carry most traffic."""
-        name = wanted if wanted in self._routes else choose(self.names(), wanted, self._list_likely())
+        name = wanted if wanted in self._routes else choose(self.names(), wanted)
         routes = self._routes[name]
         busiest = min(routes, key=lambda route: (not self._is_reached(route), route.is_fallback, route.kind))
         route = routes[position] if position is not None and position < len(routes) else busiest
@@ -88,12 +88,6 @@ class Configuration:
         for other, reason in self._list_others(name):
             selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, *other.node.place, line=route.node.line))
         return selection
-
-    def _list_likely(self) -> list[str]:
-        """The only upstream with several servers need not be named."""
-        busy = [name for name, routes in self._routes.items() if not all(route.is_side for route in routes)] or list(self._routes)
-        balanced = [name for name in busy if len(_identity(self._routes[name][0].node)) > 1]
-        return balanced or [name for name in busy if not self._routes[name][0].is_fallback]
 
     def _list_others(self, name: str) -> Iterator[tuple[Route, str]]:
         """The handlers of other upstreams, first those that have the same servers in another order."""

@@ -83,9 +83,9 @@ class Configuration:
         """The fields that can leave a choice open."""
         return list(dict.fromkeys(self._router.unevaluated))
 
-    def select(self, wanted: str | None, position: int | None = None) -> Selection:
+    def select(self, wanted: str, position: int | None = None) -> Selection:
         """The fields of one cluster and of its route at `position`, or else of the first that is likely to carry most traffic."""
-        name = wanted if wanted in self._clusters else choose(self.names(), wanted, self._resources.routes)
+        name = wanted if wanted in self._clusters else choose(self.names(), wanted)
         cluster, selection, routes = self._clusters[name], Selection(name, places=self._files.places), self._resources.routes.get(name, [])
         assignment = cluster.fields.get("load_assignment") or self._resources.assignments.get(
             cluster.at("eds_cluster_config", "service_name").text or name, Value()
