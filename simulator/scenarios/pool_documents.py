@@ -1,6 +1,7 @@
 """The scenarios of the pools of a proxy's configuration, which the document of the busiest one holds."""
 
 import json
+import re
 from collections.abc import Sequence
 from hashlib import sha256
 from typing import cast
@@ -13,6 +14,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pools import Pools, Skipped
 
 Json = dict[str, JsonValue]
+_PLACES = ("names", "title", "directive", "file", "line", "lines")
 
 
 def has_several_pools(document: ScenarioDocument) -> bool:
@@ -74,17 +76,16 @@ def select_pool(document: ScenarioDocument, wanted: str) -> ScenarioDocument:
 
 def hash_behaviour(pool: Json) -> str:
     """Equal for pools that differ only in their names and in where they are in the file, and so get the same results."""
-    return sha256(json.dumps(_drop_places(pool), sort_keys=True).encode()).hexdigest()
+    origin = cast(Json, pool.get("proxy") or {})
+    findings = sorted({json.dumps(_drop_places(found)) for found in cast(list[JsonValue], origin.get("report") or [])})
+    text = json.dumps([_drop_places(pool | {"proxy": origin | {"report": None}}), findings], sort_keys=True)
+    label = re.escape(str(origin.get("upstream")))
+    return sha256(re.sub(rf'("|//){label}"', '"', text).encode()).hexdigest()
 
 
-def _drop_places(value: JsonValue, label: JsonValue = None) -> JsonValue:
-    """label: the stored name of the upstream, which is also a word of some directives."""
+def _drop_places(value: JsonValue) -> JsonValue:
     if isinstance(value, list):
-        return [_drop_places(item, label) for item in value]
-    if not isinstance(value, dict):
-        return value
-    label = value.get("upstream", label)
-    kept = {name: item for name, item in value.items() if name not in ("names", "title", "upstream", "directive", "file", "line", "lines")}
-    if isinstance(words := kept.get("words"), list):
-        kept["words"] = words[:1] if words[1:2] == [label] and value.get("scope") == "pool" and len(words) == 2 else words
-    return {name: _drop_places(item, label) for name, item in kept.items()}
+        return [_drop_places(item) for item in value]
+    if isinstance(value, dict):
+        return {name: _drop_places(item) for name, item in value.items() if name not in _PLACES}
+    return value
