@@ -13,7 +13,7 @@ from simulator.studies.stress.exports import files as exports
 from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.verdict.model import StressCell, StressResult, StressRow, StressTest
 
-MARKS = {"pass": "✓", "near": "!", "fail": "✗"}
+MARKS = {"pass": "✓", "near": "!", "fail": "✗", "undecided": "?"}
 FRAME_PX, ROW_PX = 330, 58
 """The height of the page in a notebook: around the table, and for each row."""
 LEAST_FRAME_PX = 720

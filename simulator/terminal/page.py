@@ -27,6 +27,7 @@ class Tone(Enum):
     GOOD = "✓", "+", "green"
     BAD = "✗", "x", "red"
     WARNING = "!", "!", "bold yellow"
+    UNDECIDED = "?", "?", "bold yellow"
     NOTE = "·", "-", "dim"
 
 

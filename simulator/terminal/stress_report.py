@@ -9,7 +9,7 @@ from simulator.studies.stress.verdict.model import Measure, StressCell, StressRe
 from simulator.terminal.page import Cell, Page, Styled, Tone
 from simulator.terminal.report_page import TONES
 
-STATES = {"pass": Tone.GOOD, "near": Tone.WARNING, "fail": Tone.BAD}
+STATES = {"pass": Tone.GOOD, "near": Tone.WARNING, "fail": Tone.BAD, "undecided": Tone.UNDECIDED}
 CAUSES_SHOWN = 12
 
 
@@ -36,6 +36,8 @@ def write_outcome(page: Page, result: StressResult) -> None:
     failures = list(list_own_failures(result))
     if result.passed:
         page.verdict(Tone.GOOD, "Passed: your setup passes every test.")
+    elif result.passed is None and result.missing_fact:
+        page.verdict(Tone.UNDECIDED, f"Undecided: no test fails, but not all pass, so the exit code is 1. Add {result.missing_fact.flag}.")
     elif result.passed is None:
         page.verdict(Tone.WARNING, "Not passed: there is no verdict on your setup, so the exit code is 1.")
     else:
@@ -95,7 +97,7 @@ def _format_cell(page: Page, cell: StressCell, measure: Measure) -> Cell:
         return Styled("n/a  ", "dim")
     tone, worse = STATES[cell.state], _choose_worse_mark(page) * bool(cell.is_worse and cell.mark)
     text = f"{worse}{format_value(cell, measure.key)} {page.symbol(tone)}"
-    return Styled(text, "" if tone == Tone.WARNING else tone.value[2])  # yellow text is unreadable on a light background
+    return Styled(text, "" if tone in (Tone.WARNING, Tone.UNDECIDED) else tone.value[2])  # yellow text is unreadable on a light background
 
 
 def _list_marks(result: StressResult) -> list[str]:

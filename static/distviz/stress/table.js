@@ -7,7 +7,8 @@ import { t, tn } from "../lib/text.js";
 import { keepUnits } from "./text.js";
 import { isComputed } from "./view.js";
 
-const STATES = ["pass", "near", "fail"];
+const STATES = ["pass", "near", "fail", "undecided"];
+const SIGNS = { pass: "✓ ", undecided: "? " };
 const MANY_ROWS = 8;
 const MOVES = {
   ArrowUp: [-1, 0],
@@ -114,7 +115,7 @@ export function Basis({ result: { legend, basis }, children }) {
     <ul aria-label=${t("Legend")}>
       ${STATES.filter((state) => legend[state]).map(
         (state) => html`<li class=${`is-${state}`}>
-          ${state === "pass" && "✓ "}
+          ${SIGNS[state]}
           ${legend[state]}
         </li>`,
       )}
@@ -252,11 +253,15 @@ function Cell({ cell, measure, isMainMeasure, ...attributes }) {
   // in another measure it may well be better
   const mark = is_worse && !isMainMeasure ? "" : cell.mark;
   const said =
-    { pass: t("test passed"), pending: t("not computed"), none: t("not applicable") }[state] ??
-    t("test failed");
+    {
+      pass: t("test passed"),
+      undecided: t("test undecided"),
+      pending: t("not computed"),
+      none: t("not applicable"),
+    }[state] ?? t("test failed");
   return html`<button type="button" class=${`stress-cell is-${state}`} ...${attributes}>
     <span>
-      ${state === "pass" && html`<span aria-hidden="true">✓ </span>`}
+      ${SIGNS[state] && html`<span aria-hidden="true">${SIGNS[state]}</span>`}
       ${
         state === "none"
           ? html`<span aria-hidden="true">–</span>`

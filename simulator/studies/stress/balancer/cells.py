@@ -21,6 +21,7 @@ from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CALM, CellScenario, Details
 from simulator.studies.stress.balancer.routes import PlannedRoute, RouteTotals, add_up_route, list_class_limits_ns, list_missed
 from simulator.studies.stress.balancer.timing import STEPS
+from simulator.studies.stress.guess_records import Flip
 from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.study import Beat
 from simulator.systems.load_balancer.observation import SERIES, Observation, observe
@@ -64,6 +65,7 @@ class CellResult(CellTotals):
     from_s: float
     until_s: float
     has_skipped: bool
+    flips: NotRequired[list[Flip]]  # only in a cell of the user's setup that is undecided
 
 
 class Runner:

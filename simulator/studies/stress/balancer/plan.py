@@ -17,10 +17,12 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.size import expected_work
 from simulator.studies.stress.balancer.faults import Window, list_actions, list_suite
+from simulator.studies.stress.balancer.guesses import plan_guesses
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.routes import IDLE_MARGIN, PERCENTILE, PlannedRoute, plan_routes
 from simulator.studies.stress.balancer.rows import PlannedRow, Strategy, list_rows
-from simulator.studies.stress.balancer.timing import STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
+from simulator.studies.stress.balancer.timing import MIN_SEEDS, STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
+from simulator.studies.stress.guess_records import Extreme, Guesses
 from simulator.studies.stress.plan import PlanOf
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest, select_tests
@@ -56,6 +58,7 @@ class Details(TypedDict):
     seeds: int
     first_seed: int
     is_own_only: NotRequired[bool]
+    guesses: NotRequired[Guesses]
 
 
 StrategiesPlan = PlanOf[Details]
@@ -117,10 +120,25 @@ def plan_strategies(
     if not compares:
         details["is_own_only"] = True
     _check_custom_actions(document, details)
-    requests = sum(count_requests(test, timing.fault_s) for test in tests) * len(rows) * timing.seeds
+    if guesses := plan_guesses(document, inputs):
+        details["guesses"] = guesses
+    runs_per_test = len(rows) * timing.seeds + len(list_extremes(details)) * MIN_SEEDS
+    requests = sum(count_requests(test, timing.fault_s) for test in tests) * runs_per_test
     given = request.model_dump(mode="json", exclude_unset=True)
-    runs = len(rows) * len(tests) * timing.seeds
+    runs = len(tests) * runs_per_test
     return StrategiesPlan(subject="strategies", request=given, runs=runs, requests=requests, details=details)
+
+
+def list_extremes(details: Details) -> list[Extreme]:
+    """Empty if nothing was guessed."""
+    return details["guesses"]["extremes"] if "guesses" in details else []
+
+
+def rescale_slo(document: ScenarioDocument, details: Details) -> Details:
+    """Default late limits follow the service times. document: with other ones, which come from no log."""
+    given = None if details["has_default_slo"] else Objective.model_validate(details["objective"])
+    objective, late_ms, routes = _choose_slo(document, StressRequest(objective=given), {})
+    return details | {"objective": objective.model_dump(), "late_ms": late_ms, "routes": routes}
 
 
 def find_load_factor(details: Details) -> float:

@@ -6,10 +6,12 @@ from simulator.judges.objective import Objective
 from simulator.rendering.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.studies.stress.balancer.cells import CellResult, Runner
+from simulator.studies.stress.balancer.cells import CellResult
+from simulator.studies.stress.balancer.flips import find_flips
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.pilots import BetterLoad, Setup, find_better_load, list_loads, run_setup
 from simulator.studies.stress.balancer.plan import CALM, StrategiesPlan, build_scenario, plan_strategies
+from simulator.studies.stress.balancer.runners import Runners
 from simulator.studies.stress.balancer.server_fault import find_server_fault
 from simulator.studies.stress.tasks import Results, Task
 from simulator.studies.stress.verdict.balancer.cells import choose_other_row
@@ -37,7 +39,8 @@ def list_tasks(document: ScenarioDocument, plan: StrategiesPlan, results: Result
 def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup: Setup | None, inputs: Inputs, beat: Beat) -> Performed:
     """Compute a task."""
     details = plan["details"]
-    runner = Runner.from_plan(details, inputs, beat, test=details["tests"][task.test] if task.row >= 0 else CALM)
+    runners = Runners(inputs, beat)
+    runner = runners.start(details, details["tests"][task.test] if task.row >= 0 else CALM)
     result: Setup | BetterLoad | CellResult | None
     if setup is None:
         result = run_setup(document, details, runner, inputs)
@@ -50,7 +53,11 @@ def perform(document: ScenarioDocument, plan: StrategiesPlan, task: Task, setup:
         scenario = build_scenario(document, details, details["rows"][task.row]["strategy"], test, setup["victims"])
         fault = find_server_fault(document, test, setup["victims"])
         result = runner.measure(scenario, seeds, fault.servers if fault else ())
-    return Performed(result, runner.events, runner.requests)
+        if task.row == OWN_ROW:
+            passes = Judged(result, Objective.model_validate(details["objective"])).passes
+            if flips := find_flips(document, details, test, setup["victims"], passes, runners):
+                result["flips"] = flips
+    return runners.finish(result)
 
 
 def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, row: str, test: str) -> Watched:

@@ -22,6 +22,11 @@ LEGEND = {
 }
 
 
+def choose_legend(has_undecided: bool) -> dict[str, Phrase]:
+    """Most tables have no guess to explain."""
+    return LEGEND | ({"undecided": Phrase(N_("undecided: depends on a guess"))} if has_undecided else {})
+
+
 def choose_state(is_met: bool, share: float) -> State:
     """share: of the requests that failed or were late."""
     return "pass" if is_met else "near" if round(share, 3) <= NEAR_SHARE else "fail"

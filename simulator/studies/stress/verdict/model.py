@@ -12,8 +12,11 @@ from simulator.studies.stress.suite import Parameter
 
 FORMAT = "distviz-stress/1"
 
-State = Literal["pass", "near", "fail", "pending", "none"]
-"""near: misses the SLO, but few requests suffer. pending: not computed yet. none: the test does not apply to the row."""
+State = Literal["pass", "near", "fail", "undecided", "pending", "none"]
+"""near: misses the SLO, but few requests suffer. pending: not computed yet. none: the test does not apply to the row.
+
+undecided: the user's setup passes or fails this test depending on a guess, so it counts for no row.
+"""
 RouteState = Literal["pass", "unclear", "fail"]
 """fail: clearly misses the SLO, and so fails its cell. unclear: no requests, or a share above the SLO that may be random."""
 
@@ -144,6 +147,29 @@ class Slo:
 
 
 @dataclass(frozen=True, slots=True)
+class Input:
+    """A number that no log shows. key: its field in a request's `traffic`. low, high: the range in which a guess was tested."""
+
+    key: str
+    flag: str
+    value: float
+    low: float
+    high: float
+    is_guessed: bool
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class MissingFact:
+    """The input on which most of the undecided tests depend. tests: the keys of all undecided ones. text: two sentences."""
+
+    key: str
+    flag: str
+    tests: tuple[str, ...]
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
 class StressResult:
     """report: the headline, its assumptions, findings and a table for each measure; None until all tasks are done.
 
@@ -152,6 +178,7 @@ class StressResult:
     rows: in the order in which they are shown. unused_tests: those of the suite that are not selected. basis: below the table.
     legend: the meaning of each state. focus: the keys of the row and test to select first. slo: None until it is known.
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
+    missing_fact: None unless a test is undecided. `passed` is then None too, unless another test fails.
     """
 
     subject: Literal["strategies", "components", "pools"]
@@ -174,6 +201,8 @@ class StressResult:
     seeds: int = 0
     fault_s: float = 0.0
     log_lines: tuple[str, ...] = ()
+    inputs: tuple[Input, ...] = ()
+    missing_fact: MissingFact | None = None
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, JsonValue]:
         """The result as JSON, by default in the active language."""

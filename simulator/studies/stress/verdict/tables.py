@@ -11,7 +11,7 @@ from simulator.studies.stress.suite import SuiteTest
 from simulator.studies.stress.verdict.measures import MEASURES
 from simulator.studies.stress.verdict.model import Measure, StressCell, StressRow, StressTest
 
-SEVERITIES = {"pass": Severity.OK, "near": Severity.WARNING, "fail": Severity.FAILURE}
+SEVERITIES = {"pass": Severity.OK, "near": Severity.WARNING, "fail": Severity.FAILURE, "undecided": Severity.UNDECIDED}
 
 
 def describe_test(test: SuiteTest, params: Mapping[str, float], detail: str = "") -> StressTest:
@@ -21,8 +21,8 @@ def describe_test(test: SuiteTest, params: Mapping[str, float], detail: str = ""
 
 
 def count_passes(cells: Sequence[StressCell]) -> tuple[int, str]:
-    """`passed` and `passes` of a row. Tests that do not apply do not count."""
-    passed, applied = sum(cell.state == "pass" for cell in cells), sum(cell.state != "none" for cell in cells)
+    """`passed` and `passes` of a row. Tests that do not apply or are undecided do not count."""
+    passed, applied = sum(cell.state == "pass" for cell in cells), sum(cell.state not in ("none", "undecided") for cell in cells)
     is_pending = any(cell.state == "pending" for cell in cells)
     return passed, "" if is_pending else Phrase(N_("{count} of {all}"), count=number(passed), all=number(applied))
 

@@ -14,6 +14,7 @@ from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid, Judged
 from simulator.studies.stress.verdict.balancer.names import mention_row
 from simulator.studies.stress.verdict.balancer.recovery import find_recovery_s, never_recovers
 from simulator.studies.stress.verdict.balancer.routes import describe_routes
+from simulator.studies.stress.verdict.guesses import explain_flips
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, P99, RECOVERY, choose_state, format_estimate, format_share
 from simulator.studies.stress.verdict.model import StressCell, Value
 from simulator.studies.stress.verdict.routes import MARK
@@ -32,7 +33,7 @@ def describe_cell(grid: Grid, row: int, test: int) -> StressCell:
     if (row, test) not in grid.cells:
         return StressCell("pending")
     cell = grid.cells[row, test]
-    state = choose_state(cell.passes, cell.share if cell.counted else 1.0)
+    state = "undecided" if test in grid.undecided else choose_state(cell.passes, cell.share if cell.counted else 1.0)
     values = {FAILED_OR_LATE: _describe_share(cell), P99: _describe_p99(cell), RECOVERY: _describe_recovery(grid, row, test)}
     if grid.details["rows"][row]["is_folded"] and not grid.has_all_cells:  # explaining them at every poll would slow the workers down
         return StressCell(state, values, cause=Phrase(N_("The cause appears when the table is complete")))
@@ -45,7 +46,7 @@ def describe_cell(grid: Grid, row: int, test: int) -> StressCell:
         _choose_mark(grid, row, test, is_worse),
         is_worse,
         capitalised(cause.title),
-        cause.detail,
+        joined(explain_flips(cell.result["flips"], cell.passes), cause.detail) if "flips" in cell.result else cause.detail,
         joined(_compare(grid, row, test, other), Phrase(BORDERLINE) if cell.is_borderline else ""),
         draw_chart(grid, [row] if other is None else [row, other], test, cause.series),
         Phrase(watch, name="" if other is None else mention_row(grid, other)),

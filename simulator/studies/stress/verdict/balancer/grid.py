@@ -15,11 +15,12 @@ from simulator.studies.experiment.cell import is_stable
 from simulator.studies.stress.balancer.cells import CellResult, judge_cell, passes_cell
 from simulator.studies.stress.balancer.options import SetupOptions, get_balancer
 from simulator.studies.stress.balancer.pilots import BUSY_LOAD, LIGHT_LOAD, BetterLoad, Setup, list_loads
-from simulator.studies.stress.balancer.plan import Details
+from simulator.studies.stress.balancer.plan import Details, list_extremes
 from simulator.studies.stress.balancer.routes import list_missed
 from simulator.studies.stress.balancer.rows import RARE, is_baseline, keeps_affinity
 from simulator.studies.stress.balancer.server_fault import ServerFault, find_server_fault
 from simulator.studies.stress.balancer.shape import has_one_server
+from simulator.studies.stress.guess_records import Flip
 from simulator.studies.stress.suite import NO_FAULT
 from simulator.studies.stress.tasks import SETUP, Results, Task
 from simulator.studies.stress.verdict.model import RouteResult
@@ -161,9 +162,20 @@ class Grid:
         """Whether the table is full."""
         return len(self.cells) == len(self.rows) * len(self.tests)
 
+    @cached_property
+    def undecided(self) -> Mapping[int, list[Flip]]:
+        """The tests that the user's setup passes or fails depending on a guess, with the values at which the verdict changes."""
+        own = {test: self.cells[OWN_ROW, test].result for test in self.tests if (OWN_ROW, test) in self.cells}
+        return {test: result["flips"] for test, result in own.items() if "flips" in result}
+
+    @cached_property
+    def decided(self) -> list[int]:
+        """The other tests. Only they count, in every row."""
+        return [test for test in self.tests if test not in self.undecided]
+
     def find_calm(self, row: int) -> Judged | None:
-        """The row's cell without a fault, if there is one."""
-        return next((self.cells.get((row, test)) for test in self.tests if self.details["tests"][test]["key"] == NO_FAULT), None)
+        """The row's cell without a fault, if there is one and it is decided."""
+        return next((self.cells.get((row, test)) for test in self.decided if self.details["tests"][test]["key"] == NO_FAULT), None)
 
     def find_fault(self, test: int) -> ServerFault | None:
         """The test's fault, if it singles out some servers."""
@@ -174,8 +186,8 @@ class Grid:
         return not any(cell.passes for (_row, column), cell in self.cells.items() if column == test)
 
     def list_passed(self, row: int) -> list[int]:
-        """The tests that the row passes."""
-        return [test for test in self.tests if self.cells[row, test].passes]
+        """The decided tests that the row passes."""
+        return [test for test in self.decided if self.cells[row, test].passes]
 
     def relate(self, row: int, test: int, other: int = OWN_ROW) -> Verdict:
         """How a cell relates to that of the user's setup, or another row."""
@@ -194,8 +206,8 @@ class Grid:
         return self.keeps_affinity(OWN_ROW) and not self.keeps_affinity(row)
 
     def sum_shares(self, row: int) -> float:
-        """Of the requests that failed or were late, over all tests."""
-        return sum(self.cells[row, test].share for test in self.tests)
+        """Of the requests that failed or were late, over the decided tests."""
+        return sum(self.cells[row, test].share for test in self.decided)
 
     def score(self, row: int) -> tuple[float, ...]:
         """A key that sorts rows from best to worst. A row with a drawback has to pass more tests to come first."""
@@ -222,7 +234,7 @@ class Grid:
     def is_heavy(self) -> bool:
         """Whether no candidate meets the SLO even without a fault."""
         calm = [self.find_calm(row) for row in self.candidates]
-        return not any(cell.passes for cell in calm if cell) and (any(calm) or self.setup["load"] >= 1)
+        return not any(cell.passes for cell in calm if cell) and (any(calm) or (self.setup["load"] >= 1 and not self.undecided))
 
     @cached_property
     def are_alike(self) -> bool:
@@ -232,13 +244,15 @@ class Grid:
     @cached_property
     def other_loads(self) -> list[float]:
         """The loads to try because this one may be too heavy for any strategy, or too light to tell them apart."""
+        if any(extreme["fact"] == "rate_per_s" for extreme in list_extremes(self.details)):  # another load would be another guess
+            return []
         if self.details.get("is_own_only"):
             return []
         load, has_choice = self.setup["load"], sum(group.count for group in self.config.servers) > 1 and not self.has_one_server
         if self.is_heavy:
             return list_loads(self.config, self.setup, is_higher=False)
         all_cope = all(cell.passes for cell in map(self.find_calm, self.candidates) if cell)
-        has_room = load < BUSY_LOAD or len(self.list_passed(OWN_ROW)) == len(self.tests)
+        has_room = load < BUSY_LOAD or len(self.list_passed(OWN_ROW)) == len(self.decided)
         is_light = load < LIGHT_LOAD or (self.are_alike and has_room)
         return list_loads(self.config, self.setup, is_higher=True) if has_choice and all_cope and is_light else []
 

@@ -18,8 +18,9 @@ from simulator.studies.stress.verdict.balancer import conditions, verdict
 from simulator.studies.stress.verdict.balancer.cells import describe_cell
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.balancer.names import annotate_row, describe_tests, mention_row, name_row
+from simulator.studies.stress.verdict.guesses import describe_inputs, find_missing_fact
 from simulator.studies.stress.verdict.log_gaps import describe_gap, report_gap
-from simulator.studies.stress.verdict.measures import LEGEND, MEASURES, describe_slo
+from simulator.studies.stress.verdict.measures import MEASURES, choose_legend, describe_slo
 from simulator.studies.stress.verdict.model import Offer, StressResult, StressRow
 from simulator.studies.stress.verdict.routes import build_route_tables
 from simulator.studies.stress.verdict.tables import build_tables, count_passes
@@ -43,10 +44,12 @@ def describe_strategies(document: ScenarioDocument, plan: StrategiesPlan, result
         describe_slo(grid.objective, details["has_default_slo"]),
         unused,
         conditions.write_basis(grid),
-        LEGEND,
+        choose_legend(bool(grid.undecided)),
         more=Offer(counted(details["folded"], MORE), {"all_strategies": True}) if details["folded"] else None,
         seeds=details["seeds"],
         fault_s=details["fault_s"],
+        inputs=describe_inputs(details.get("guesses")),
+        missing_fact=find_missing_fact(grid.undecided, tests),
     )
     is_complete = grid.has_all_cells and (grid.load_search is None or grid.load_search in grid.results)
     return _add_verdict(grid, result) if is_complete else result
@@ -95,18 +98,20 @@ def _describe_row(grid: Grid, row: int) -> StressRow:
 
 
 def _add_verdict(grid: Grid, result: StressResult) -> StressResult:
-    keys, passed = [row["key"] for row in grid.details["rows"]], len(grid.list_passed(OWN_ROW)) == len(grid.tests)
+    keys, passed = [row["key"] for row in grid.details["rows"]], len(grid.list_passed(OWN_ROW)) == len(grid.decided)
     report, (row, test) = _build_report(grid, result, passed), verdict.choose_focus(grid)
     result = replace(result, report=report, focus=(keys[row], result.tests[test].key))
     if report.severity is Severity.UNDECIDED:
         return replace(result, caveat=report.findings[0].detail)
+    if passed and grid.undecided:
+        report = replace(report, severity=Severity.UNDECIDED)
     rows = tuple(replace(row, is_recommended=grid.leader != OWN_ROW and row.key == keys[grid.leader]) for row in result.rows)
     return replace(
         result,
         rows=rows,
         report=replace(report, tables=(*report.tables, *build_route_tables(result.tests, rows))),
-        passed=passed,
-        caveat=verdict.write_caveat(grid, result.tests),
+        passed=None if passed and grid.undecided else passed,
+        caveat=joined(result.missing_fact and result.missing_fact.text, verdict.write_caveat(grid, result.tests)),
         names={keys[row]: name for row in (OWN_ROW, grid.leader) if (name := _find_name(grid, row, report.headline))},
         offer=verdict.offer_load(grid),
     )

@@ -15,6 +15,7 @@ from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.balancer.names import format_load, mention_row
 from simulator.studies.stress.verdict.balancer.one_server import explain_weakness, name_weakness
 from simulator.studies.stress.verdict.balancer.traffic import find_shortfall, find_spared_share, name_victims
+from simulator.studies.stress.verdict.guesses import ALL_UNDECIDED, add_undecided
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, format_share
 from simulator.studies.stress.verdict.model import Offer, StressRow, StressTest
 
@@ -29,7 +30,9 @@ MAX_NAMED = 3
 
 def list_claims(grid: Grid) -> list[str]:
     """Clauses for the headline, the fullest first."""
-    own, best, total = len(grid.list_passed(OWN_ROW)), grid.candidates[0], len(grid.tests)
+    if not grid.decided:
+        return [Phrase(ALL_UNDECIDED)]
+    own, best, total = len(grid.list_passed(OWN_ROW)), grid.candidates[0], len(grid.decided)
     name = mention_row(grid, OWN_ROW)
     if grid.setup.get("guesses_strategy"):
         name = Phrase(N_("{strategy} (guessed)"), strategy=name)
@@ -46,6 +49,8 @@ def list_claims(grid: Grid) -> list[str]:
             N_("{leader} passes {most} of {all} tests, your setup {passed}"),
         ]
         templates = templates if total > 1 else [N_("{leader} passes the test, unlike your {own}")]
+    elif own == total and grid.undecided:
+        templates = [N_("your {own} passes {passed} of {all} decided tests")]
     elif own == total:
         few = {1: N_("your {own} passes the test"), 2: N_("your {own} passes both tests")}
         templates = [few.get(total, N_("your {own} passes all {all} tests"))]
@@ -55,7 +60,7 @@ def list_claims(grid: Grid) -> list[str]:
         templates = [N_("your {own} passes {passed} of {all} tests, and no available strategy clearly passes more")]
     else:
         templates = [N_("your {own} passes {passed} of {all} tests, and no available strategy passes more")]
-    return [Phrase(template, **values) for template in templates]
+    return add_undecided([Phrase(template, **values) for template in templates], len(grid.undecided))
 
 
 def write_caveat(grid: Grid, tests: Sequence[StressTest]) -> str:
@@ -85,7 +90,7 @@ def offer_load(grid: Grid) -> Offer | None:
 def list_findings(grid: Grid, tests: Sequence[StressTest], own: StressRow) -> Iterator[ReportFinding]:
     """Each test that the user's setup fails, and the rows that the headline leaves out."""
     for test, cell in zip(tests, own.cells, strict=True):
-        if cell.state != "pass":
+        if cell.state in ("near", "fail"):
             title = Phrase(N_("{lanes}: {warning}"), lanes=test.title, warning=cell.cause)
             evidence = {"test": test.key, FAILED_OR_LATE: cell.values[FAILED_OR_LATE].value}
             yield ReportFinding("failed_test", Severity.FAILURE, title, cell.detail, evidence)
@@ -98,7 +103,7 @@ def list_findings(grid: Grid, tests: Sequence[StressTest], own: StressRow) -> It
         reason = Phrase(N_("Over all tests, fewer requests fail or are late with the recommended one.")) if is_best else ""
         yield ReportFinding("tie", Severity.NOTE, Phrase(N_("Others that pass as many tests: {names}"), names=names), reason)
     for row in dict.fromkeys((OWN_ROW, grid.leader)):
-        if close := [test for test in grid.tests if grid.cells[row, test].is_borderline]:
+        if close := [test for test in grid.decided if grid.cells[row, test].is_borderline]:
             title = Phrase(N_("{name} is close to the SLO in {tests}"), name=mention_row(grid, row), tests=_name_tests(tests, close))
             yield ReportFinding("borderline", Severity.NOTE, capitalised(title), Phrase(N_("Other seeds may change the number of passes.")))
 
@@ -109,7 +114,7 @@ def choose_focus(grid: Grid) -> tuple[int, int]:
     if regressions := _list_regressions(grid):
         return leader, max(regressions, key=lambda test: grid.cells[leader, test].share)
     if leader != OWN_ROW:
-        return leader, max(grid.tests, key=lambda test: grid.cells[OWN_ROW, test].share - grid.cells[leader, test].share)
+        return leader, max(grid.decided, key=lambda test: grid.cells[OWN_ROW, test].share - grid.cells[leader, test].share)
     return OWN_ROW, max(grid.tests, key=lambda test: 0 if grid.is_heavy else grid.cells[OWN_ROW, test].share)
 
 
@@ -119,7 +124,7 @@ def _build_offer(rate_per_s: float, factor: float) -> Offer:
 
 def _find_worst_shortfall(grid: Grid) -> tuple[float, int] | None:
     """The load on the remaining servers, and the test."""
-    cells = [(row, test) for row in (OWN_ROW, grid.leader) for test in grid.tests]
+    cells = [(row, test) for row in (OWN_ROW, grid.leader) for test in grid.decided]
     return max(((load, test) for row, test in cells if (load := find_shortfall(grid, row, test))), default=None)
 
 
@@ -172,7 +177,7 @@ def _describe_affinity(grid: Grid) -> str:
 
 
 def _describe_unsolved(grid: Grid, tests: Sequence[StressTest]) -> str:
-    unsolved = [test for test in grid.tests if not any(grid.cells[row, test].passes for row in grid.candidates)]
+    unsolved = [test for test in grid.decided if not any(grid.cells[row, test].passes for row in grid.candidates)]
     if not unsolved or len(tests) == 1:
         return ""
     product = grid.product_name
