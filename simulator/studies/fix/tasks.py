@@ -5,6 +5,7 @@ from typing import Generic, Literal, NamedTuple, NotRequired, TypedDict, TypeVar
 
 from pydantic import JsonValue
 
+from simulator.studies.stress.guess_records import Extreme, Flip
 from simulator.studies.study import TaskResult
 
 Candidate = tuple[str, ...]
@@ -13,10 +14,11 @@ Candidate = tuple[str, ...]
 Phase = Literal["setup", "screen", "search", "confirm", "conclusion"]
 """screen: one seed, and perhaps shorter runs, to rank many candidates. search: a few more seeds. confirm: the seeds of the table."""
 
-Role = Literal["first", "goal", "guard", "rest", "check"]
+Role = Literal["first", "goal", "guard", "rest", "check", "range"]
 """first: the usual load or the scenario's own faults, which matter most. goal: another test to pass. check: it must not get worse.
 
 guard, rest: the other cells of the user's stress test. The search treats a guard as a check, and runs the rest only to confirm a fix.
+range: a test of the suite with a guess at an end of its range. It must not get worse either, and is run only to confirm a fix.
 """
 
 Flaw = Literal["", "unstable", "no_recovery", "violation", "single_point", "messages", "hanging"]
@@ -62,12 +64,15 @@ class SetupTest(TypedDict):
     """A test as the search knows it. suite_role: of a check that is a test of the suite, which the user did not select.
 
     needs_server: only another server can pass it, so settings are not screened in it.
+    varies, extreme: for the role "range", the index of the test that it repeats, and with which value.
     """
 
     key: str
     role: Role
     suite_role: NotRequired[Role]
     needs_server: NotRequired[bool]
+    varies: NotRequired[int]
+    extreme: NotRequired[Extreme]
 
 
 class SetupOf(TypedDict, Generic[DetailsT]):
@@ -98,6 +103,7 @@ class Measured(TypedDict):
     unrepeatable: [counted, harmed] of the requests that must not be repeated, over all seeds. Missing if they fare like the others.
     share: the number in the stress test's cell, where that does not pool the seeds.
     routes: [counted, harmed, failed] of each route and method, over all seeds. missed: the indices of those that clearly miss the SLO.
+    flips: only if the user's setup is undecided.
     """
 
     counted: list[int]
@@ -111,6 +117,7 @@ class Measured(TypedDict):
     unrepeatable: NotRequired[list[int]]
     routes: NotRequired[list[list[int]]]
     missed: NotRequired[list[int]]
+    flips: NotRequired[list[Flip]]
 
 
 def read_task(stored: StoredTask) -> Task:

@@ -12,7 +12,7 @@ from simulator.studies.fix.request import FixRequest, list_seeds
 from simulator.studies.fix.tasks import Phase
 from simulator.studies.stress.balancer import plan as stress_plan
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.plan import CALM, CellScenario, plan_strategies
+from simulator.studies.stress.balancer.plan import CALM, CellScenario, list_extremes, plan_strategies
 from simulator.studies.stress.balancer.rows import get_strategy
 from simulator.studies.stress.balancer.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.studies.stress.suite import PlannedTest
@@ -21,6 +21,8 @@ from simulator.systems.load_balancer.remedies.base import KINDS
 
 RUNS, CONFIRMED_TESTS, CONFIRMED_CHECKS = {"screen": 300, "search": 400}, 21, 24
 """What a search usually takes: the runs of the first two phases, and the cells of the last."""
+RANGED_CANDIDATES = 3
+"""So many are usually run across the range of the guesses, the user's setup included."""
 SHARES = {"screen": 1 / 200, "search": 1 / 75, "confirm": 1 / 16}
 """The requests of a candidate in one test, as a share of those in a cell of a stress test, which has far fewer cells."""
 LATE_LIMITS = {"screen": 9, "search": 15}
@@ -52,6 +54,7 @@ def plan_search(document: ScenarioDocument, request: FixRequest, inputs: Inputs,
     fault_s, affordable = details["fault_s"], {phase: share * limits.cell_requests / run_requests for phase, share in SHARES.items()}
     check_seeds = request.seeds or min(details["seeds"], max(MIN_CHECK_SEEDS, floor(affordable["confirm"])))
     confirming_runs = CONFIRMED_TESTS * details["seeds"] + CONFIRMED_CHECKS * check_seeds
+    confirming_runs += RANGED_CANDIDATES * len(list_extremes(details)) * len(suite["details"]["tests"]) * MIN_CHECK_SEEDS
     faults_s = {phase: _shorten(document, details, affordable[phase], least) for phase, least in LATE_LIMITS.items()}
     # Small runs are noisy and cheap, so they get more seeds. One that could not be shortened enough has little noise.
     is_large = affordable["search"] < faults_s["search"] / fault_s / 2

@@ -8,13 +8,15 @@ from simulator.studies.fix.balancer import texts
 from simulator.studies.fix.balancer.candidates import Applied, Candidates
 from simulator.studies.fix.balancer.offers import sort_remedies
 from simulator.studies.fix.balancer.plan import BalancerPlan, build_scenario, plan_search
-from simulator.studies.fix.balancer.runs import BalancerSetup, build_setup, measure_test, read_scale
+from simulator.studies.fix.balancer.ranges import list_ranged, measure_in_range, resolve_test
+from simulator.studies.fix.balancer.runs import BalancerSetup, build_setup, read_scale
 from simulator.studies.fix.balancer.withholding import examine_site
 from simulator.studies.fix.request import read_request
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts
 from simulator.studies.stress.balancer.cells import Runner
 from simulator.studies.stress.balancer.pilots import run_setup
+from simulator.studies.stress.balancer.runners import Runners
 from simulator.studies.stress.balancer.timing import STEPS
 from simulator.studies.stress.suite import read_actions
 from simulator.studies.stress.watched import Watched
@@ -34,6 +36,7 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
     runner = Runner.from_plan(details["stress"], inputs, beat)
     pilot = run_setup(document, details["stress"], runner, inputs)
     setup = build_setup(document, details, pilot, inputs)
+    setup["tests"] += list_ranged(details, setup)
     if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
         site = examine_site(document, [inputs[key] for key in document.recordings()])
         offers = sort_remedies(_build_candidates(document, plan, setup), site)
@@ -50,11 +53,9 @@ def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup
         return Performed(None, 0, 0)
     # The record of the file is large, and does not affect a run.
     changed = with_options(document.model_copy(update={"proxy": None}), applied.config.model_dump(mode="json"))
-    seeds, steps = plan["seeds"][task.phase], STEPS if task.phase == "confirm" else FEW_STEPS
-    tests = setup["details"]["tests"]
-    runners = {test: Runner.from_plan(details["stress"], inputs, beat, steps, tests[test]) for test in task.tests}
-    measured = [measure_test(changed, details, setup, task.phase, test, seeds, runners[test]) for test in task.tests]
-    return Performed(measured, sum(runner.events for runner in runners.values()), sum(runner.requests for runner in runners.values()))
+    runners = Runners(inputs, beat, STEPS if task.phase == "confirm" else FEW_STEPS)
+    seeds = plan["seeds"][task.phase]
+    return runners.finish([measure_in_range(changed, details, setup, task, test, seeds, runners) for test in task.tests])
 
 
 def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> CandidateTexts:
@@ -65,7 +66,8 @@ def describe_candidate(document: ScenarioDocument, plan: BalancerPlan, setup: Ba
 def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate, test: int) -> Watched:
     """It opens in the middle of the fault."""
     own, changed = setup["details"], with_options(document, _restore(document, plan, setup, candidate).config.model_dump(mode="json"))
-    scenario = build_scenario(changed, plan["details"], "confirm", own["tests"][test], own["pilot"]["victims"])
+    changed, details, test = resolve_test(changed, plan["details"], setup, test)
+    scenario = build_scenario(changed, details, "confirm", own["tests"][test], own["pilot"]["victims"])
     times_ns = [action.at_ns for action in read_actions(scenario["actions"])] or [0]
     until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(scenario["duration_s"] * S)
     return Watched(scenario, [], (min(times_ns) + until_ns) // 2)

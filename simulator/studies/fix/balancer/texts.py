@@ -15,6 +15,7 @@ from simulator.studies.fix.balancer.runs import BalancerSetup, SetupDetails, rea
 from simulator.studies.fix.balancer.shapes import is_lone_server
 from simulator.studies.fix.balancer.withholding import CONNECTION_LIMITS
 from simulator.studies.fix.request import read_request
+from simulator.studies.fix.tasks import SetupTest
 from simulator.studies.fix.verdict.model import Change, Choice, DiffLine
 from simulator.studies.fix.verdict.option_lines import list_option_lines
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
@@ -27,6 +28,7 @@ from simulator.studies.stress.verdict.balancer.grid import Grid
 from simulator.studies.stress.verdict.balancer.names import SERVERS, describe_tests
 from simulator.studies.stress.verdict.balancer.one_server import explain_weakness, name_weakness
 from simulator.studies.stress.verdict.balancer.verdict import IGNORED_WEIGHTS
+from simulator.studies.stress.verdict.guesses import describe_inputs, format_fact
 from simulator.studies.stress.verdict.log_gaps import describe_gap
 from simulator.studies.stress.verdict.measures import describe_slo
 from simulator.studies.stress.verdict.model import StressTest
@@ -71,8 +73,9 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
     of_inputs = [text for text in conditions.list_input_warnings(grid) if not _is_sentence(text, SERVER_ERRORS)]
     if gap := own["pilot"].get("gap"):
         return SetupTexts((), describe_slo(grid.objective, False), {}, warnings=tuple(of_inputs), gap=describe_gap(gap))
+    planned = (*columns, *(_describe_check(test) for test in own["tests"] if is_check(test)))
     return SetupTexts(
-        (*columns, *(_describe_check(test) for test in own["tests"] if is_check(test))),
+        (*planned, *(_describe_ranged(test, planned) for test in setup["tests"] if test["role"] == "range")),
         describe_slo(grid.objective, details["has_default_slo"]),
         {kind: Phrase(title) for kind, title in KINDS.items()},
         tuple(Choice(key, Phrase(title), key in allowed) for key, title in PERMISSIONS.items() if key in (*own["permissions"], *allowed)),
@@ -86,6 +89,7 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
         weakness=name_weakness(document) if is_lone_server(document) else "",
         advice=explain_weakness(document) if is_lone_server(document) else "",
         routes=grid.routes,
+        inputs=describe_inputs(details.get("guesses")),
     )
 
 
@@ -117,6 +121,11 @@ def _is_sentence(text: str, template: str) -> bool:
 
 def _describe_check(test: PlannedTest) -> StressTest:
     return describe_test(CHECKS[test["key"]], {}, _describe_size(test["params"]))
+
+
+def _describe_ranged(test: SetupTest, planned: Sequence[StressTest]) -> StressTest:
+    value = format_fact(test["extreme"]["fact"], test["extreme"]["value"])
+    return StressTest(test["key"], Phrase(N_("{test} with {value}"), test=planned[test["varies"]].title, value=value))
 
 
 def _describe_size(params: Mapping[str, float]) -> str:

@@ -83,17 +83,14 @@ class Score:
 class Evidence:
     """The results by phase, candidate and test. The search is deterministic, so it asks for the same ones each time.
 
-    goals, checks: what the search runs. rest: see Role. table: the cells of the user's stress test.
+    goals, checks: what the search runs. rest, ranged: see Role. table: the decided cells of the user's stress test.
+    undecided: its other cells, in which a guess decides the user's verdict. They are checks, because no fix may rest on a guess.
     losses: a cache for loss.py, which may come from earlier stages of the same search.
     """
 
     def __init__(self, results: Results, losses: Losses | None = None) -> None:
         self.setup = get_setup(results)
         self.objective = Objective.model_validate(self.setup["objective"])
-        self.goals = self._list_tests("first", "goal")
-        self.checks = self._list_tests("guard", "check")
-        self.rest = self._list_tests("rest")
-        self.table = self._list_tests("first", "goal", "guard", "rest")
         self.losses = {} if losses is None else losses
         self._invalid = {task.candidate for task, result in results.items() if result is None}
         self._scores = {
@@ -102,6 +99,14 @@ class Evidence:
             if task.tests and result is not None
             for test, measured in zip(task.tests, cast(list[Measured], result), strict=True)
         }
+        own = {test: score.measured for test in range(len(self.setup["tests"])) if (score := self.find("confirm", ORIGINAL, test))}
+        self._flips = {test: measured["flips"] for test, measured in own.items() if "flips" in measured}
+        self.undecided = {test: self._flips[test] for test in self._list_tests("first", "goal") if test in self._flips}
+        self.goals = [test for test in self._list_tests("first", "goal") if test not in self.undecided]
+        self.checks = sorted([*self._list_tests("guard", "check"), *self.undecided])
+        self.rest = self._list_tests("rest")
+        self.ranged = self._list_tests("range")
+        self.table = [test for test in self._list_tests("first", "goal", "guard", "rest") if test not in self.undecided]
 
     @property
     def tests(self) -> list[int]:
@@ -122,7 +127,7 @@ class Evidence:
 
     def widen(self) -> "Evidence":
         """The same measurements, with the goals that the search has if the user selects no tests."""
-        return self.add_goals(test for test in self.tests if self.is_in_suite(test))
+        return self.add_goals(test for test in self.tests if self.is_in_suite(test) and test not in self._flips)
 
     def require(self, phase: Phase, candidates: Iterable[Candidate], tests: Sequence[int]) -> list[Candidate]:
         """Those of `candidates` whose remedies go together. Raises Pending until all have been measured in `tests`."""

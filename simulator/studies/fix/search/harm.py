@@ -71,7 +71,8 @@ def require_harm(evidence: Evidence, phase: Phase, candidate: Candidate, tests: 
 
 def require_any_harm(evidence: Evidence, phase: Phase, candidate: Candidate) -> list[Harm]:
     """Empty if it makes nothing worse. Once a group of tests shows harm, the later ones are not run."""
-    for tests in (evidence.goals, evidence.checks, evidence.rest if phase == "confirm" else []):
+    confirming = (evidence.rest, evidence.ranged) if phase == "confirm" else ()
+    for tests in (evidence.goals, evidence.checks, *confirming):
         if harms := require_harm(evidence, phase, candidate, tests):
             return harms
     return []

@@ -59,6 +59,7 @@ def confirm(evidence: Evidence, candidate: Candidate, suspects: Suspects) -> tup
         if need is None:  # the suspects were the wrong tests, or there is no need
             whole.require("confirm", [other], whole.tests)
             need = _find_need(whole, "confirm", candidate, other, whole.tests)
+            need = need or _find_need(whole, "confirm", candidate, other, whole.ranged)
         if need is None:
             return confirm(evidence, other, suspects)
         needs[key] = need

@@ -12,6 +12,7 @@ from simulator.studies.fix.verdict.fixes import find_most_improved
 from simulator.studies.fix.verdict.model import ALTERNATIVE, SERVERS, SETTINGS, FixResult
 from simulator.studies.fix.verdict.table import Entry, Sheet
 from simulator.studies.stress.suite import NO_FAULT
+from simulator.studies.stress.verdict.guesses import ALL_UNDECIDED, add_undecided
 
 PASSES_ALL = (N_("one change passes every test"), N_("{count} changes pass every test"))
 PASSES_SOME = (N_("one change passes {passed} of {all} tests"), N_("{count} changes pass {passed} of {all} tests"))
@@ -48,26 +49,9 @@ def recommend_fix(sheet: Sheet, fixes: Sequence[Entry]) -> Recommendation:
 
 def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> list[str]:
     """Clauses for the headline, the fullest first."""
-    by_key, total = {entry.key: entry for entry in fixes}, len(sheet.evidence.goals)
-    now = Phrase(N_("your setup passes {passed} of {all}"), passed=number(len(sheet.list_passed(own))), all=number(total))
-    if len(sheet.list_passed(own)) == total:
-        return [Phrase(N_("your setup passes every test, so there is nothing to fix"))]
-    load = sheet.evidence.setup["load"]
-    overload = Phrase(N_("the load reaches {load} of the capacity"), load=percent(load, 0)) if load >= 1 else None
-    is_solved = any(len(sheet.list_passed(fix)) == total for fix in fixes)
-    obstacle = overload or (now if is_solved else sheet.texts.weakness or now)
-    if not fixes:
-        nothing = N_("no setting helps") if sheet.texts.weakness else N_("no fix was found")
-        missing = N_("no fix was found that makes nothing worse") if alternative else nothing
-        return [Phrase(BOTH, first=Phrase(missing), second=obstacle)]
-    settings = _claim_settings(sheet, own, by_key[SETTINGS]) if SETTINGS in by_key else None
-    if SERVERS not in by_key:
-        assert settings is not None
-        return [Phrase(BOTH, first=settings, second=obstacle), settings]
-    servers = _claim_servers(sheet, by_key[SERVERS])
-    no_settings = N_("no harmless setting is enough") if alternative else N_("no setting is enough")
-    firsts = [overload, settings, Phrase(N_("settings help") if settings else no_settings)]
-    return [Phrase(BOTH, first=first, second=servers) for first in firsts if first]
+    if not sheet.evidence.goals:
+        return [Phrase(ALL_UNDECIDED)]
+    return add_undecided(_list_decided_claims(sheet, own, fixes, alternative), len(sheet.evidence.undecided))
 
 
 def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -> str:
@@ -108,7 +92,8 @@ def list_doubts(sheet: Sheet, own: Entry, fixes: Sequence[Entry]) -> list[str]:
 def name_restrictions(result: FixResult) -> str:
     """What the search was not allowed to change. A permission is mentioned only while the settings leave a test failing."""
     locks = [lock.title for lock in result.locks if lock.is_chosen]
-    is_open = all(row.passed < len(result.tests) for row in result.rows if row.key not in (SERVERS, ALTERNATIVE))
+    rows = [row for row in result.rows if row.key not in (SERVERS, ALTERNATIVE)]
+    is_open = all(any(cell.state not in ("pass", "undecided") for cell in row.cells) for row in rows)
     withheld = [permission.title for permission in result.permissions if is_open and not permission.is_chosen]
     return joined(
         Phrase(N_("Locked: {items}."), items=enumerated(locks)) if locks else "",
@@ -126,6 +111,29 @@ def describe_progress(sheet: Sheet, fixes: Sequence[Entry]) -> tuple[Phrase, Phr
     return Phrase(template, passed=number(len(sheet.list_passed(best))), all=number(len(sheet.evidence.goals))), caveat
 
 
+def _list_decided_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> list[str]:
+    by_key, total = {entry.key: entry for entry in fixes}, len(sheet.evidence.goals)
+    now = Phrase(N_("your setup passes {passed} of {all}"), passed=number(len(sheet.list_passed(own))), all=number(total))
+    if len(sheet.list_passed(own)) == total:
+        return [now if sheet.evidence.undecided else Phrase(N_("your setup passes every test, so there is nothing to fix"))]
+    load = sheet.evidence.setup["load"]
+    overload = Phrase(N_("the load reaches {load} of the capacity"), load=percent(load, 0)) if load >= 1 else None
+    is_solved = any(len(sheet.list_passed(fix)) == total for fix in fixes)
+    obstacle = overload or (now if is_solved else sheet.texts.weakness or now)
+    if not fixes:
+        nothing = N_("no setting helps") if sheet.texts.weakness else N_("no fix was found")
+        missing = N_("no fix was found that makes nothing worse") if alternative else nothing
+        return [Phrase(BOTH, first=Phrase(missing), second=obstacle)]
+    settings = _claim_settings(sheet, own, by_key[SETTINGS]) if SETTINGS in by_key else None
+    if SERVERS not in by_key:
+        assert settings is not None
+        return [Phrase(BOTH, first=settings, second=obstacle), settings]
+    servers = _claim_servers(sheet, by_key[SERVERS])
+    no_settings = N_("no harmless setting is enough") if alternative else N_("no setting is enough")
+    firsts = [overload, settings, Phrase(N_("settings help") if settings else no_settings)]
+    return [Phrase(BOTH, first=first, second=servers) for first in firsts if first]
+
+
 def _list_first_passed(sheet: Sheet, entry: Entry) -> list[int]:
     """Those of its passed tests that have the usual load or the user's own faults."""
     return [test for test in sheet.list_passed(entry) if sheet.evidence.is_first(test)]
@@ -133,7 +141,7 @@ def _list_first_passed(sheet: Sheet, entry: Entry) -> list[int]:
 
 def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:
     evidence, passed, count = sheet.evidence, len(sheet.list_passed(entry)), len(entry.candidate)
-    if passed == len(evidence.goals):
+    if passed == len(evidence.goals) and not evidence.undecided:
         return counted(count, PASSES_ALL)
     if passed > len(sheet.list_passed(own)):
         return counted(count, PASSES_SOME, passed=number(passed), all=number(len(evidence.goals)))
@@ -144,5 +152,6 @@ def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:
 
 def _claim_servers(sheet: Sheet, entry: Entry) -> Phrase:
     passed, total = len(sheet.list_passed(entry)), len(sheet.evidence.goals)
-    template = N_("a fix with {added} passes every test") if passed == total else N_("a fix with {added} passes {passed} of {all}")
+    passes_all = passed == total and not sheet.evidence.undecided
+    template = N_("a fix with {added} passes every test") if passes_all else N_("a fix with {added} passes {passed} of {all}")
     return Phrase(template, added=entry.texts.added, passed=number(passed), all=number(total))

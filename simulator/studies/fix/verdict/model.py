@@ -8,7 +8,7 @@ from pydantic import JsonValue
 
 from simulator.reports.language import gettext
 from simulator.reports.model import Report, as_json
-from simulator.studies.stress.verdict.model import Measure, Slo, StressRow, StressTest
+from simulator.studies.stress.verdict.model import Input, Measure, MissingFact, Slo, StressRow, StressTest
 
 FORMAT = "distviz-fix/1"
 OWN, SETTINGS, SERVERS, ALTERNATIVE = "own", "settings", "servers", "alternative"
@@ -81,6 +81,7 @@ class FixResult:
     passed: whether the user's setup passes every test. is_solved: whether it or a fix does. Both are None without a verdict.
     product: the name of the proxy whose file can be patched, if any. progress: from 0 to 1; it never falls.
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
+    inputs, missing_fact: as in a stress test.
     """
 
     subject: Literal["balancer", "diagram", "pools"]
@@ -111,6 +112,8 @@ class FixResult:
     seeds: int = 0
     progress: float = 0.0
     log_lines: tuple[str, ...] = ()
+    inputs: tuple[Input, ...] = ()
+    missing_fact: MissingFact | None = None
 
     def list_choices(self) -> tuple[Fix, ...]:
         """The fixes, and then the alternative."""

@@ -21,8 +21,9 @@ from simulator.studies.fix.verdict.fixes import describe_fix, describe_rejected
 from simulator.studies.fix.verdict.model import ALTERNATIVE, OWN, SERVERS, SETTINGS, Choice, FixResult
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
 from simulator.studies.fix.verdict.table import Entry, Sheet, build_row
+from simulator.studies.stress.verdict.guesses import find_missing_fact
 from simulator.studies.stress.verdict.log_gaps import GapTexts, report_gap
-from simulator.studies.stress.verdict.measures import LEGEND, MEASURES
+from simulator.studies.stress.verdict.measures import MEASURES, choose_legend
 from simulator.studies.stress.verdict.model import StressRow
 from simulator.studies.stress.verdict.routes import build_route_tables
 from simulator.studies.stress.verdict.tables import build_tables
@@ -65,20 +66,21 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     entries = [own, *fixes, alternative] if alternative else [own, *fixes]
     best = verdict.recommend_fix(sheet, fixes).fix
     heading, caveat = verdict.describe_progress(sheet, fixes)
-    checks = evidence.checks if entries[1:] else []
+    columns = sorted([*evidence.goals, *evidence.undecided])
+    checks = [test for test in evidence.checks if test not in columns] if entries[1:] else []
     result = replace(
         start,
         headline=heading,
         caveat=caveat,
-        tests=tuple(texts.tests[test] for test in evidence.goals),
-        rows=_build_rows(sheet, entries, evidence.goals, best),
+        tests=tuple(texts.tests[test] for test in columns),
+        rows=_build_rows(sheet, entries, columns, best),
         checks=tuple(texts.tests[test] for test in checks),
         check_rows=_build_rows(sheet, entries, checks, best) if checks else (),
         fixes=tuple(describe_fix(sheet, entry) for entry in fixes),
         best=best.key if best else "",
         alternative=describe_fix(sheet, alternative) if alternative else None,
         slo=texts.slo,
-        legend=LEGEND,
+        legend=choose_legend(bool(evidence.undecided)),
         basis=_state_basis(sheet, fixes, checks, start.seeds),
         locks=(
             *(Choice(kind, title, kind in locks) for kind, title in texts.kinds.items()),
@@ -88,6 +90,8 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
         product=texts.product,
         candidates=evidence.count_candidates(),
         progress=outcome.progress,
+        inputs=texts.inputs,
+        missing_fact=find_missing_fact(evidence.undecided, texts.tests),
     )
     if outcome.tasks:
         return result
@@ -129,15 +133,29 @@ def _refuse(result: FixResult, gap: GapTexts, warnings: Sequence[str]) -> FixRes
     return replace(result, headline=gap.headline, caveat=gap.advice, report=report, progress=1.0, log_lines=gap.lines)
 
 
+def _judge(sheet: Sheet, entries: Sequence[Entry]) -> bool | None:
+    """Whether one of these rows passes every test. None if that depends on a guess."""
+    passing = [entry for entry in entries if sheet.list_passed(entry) == sheet.evidence.goals]
+    if not passing:
+        return False
+    return any(map(sheet.passes_undecided, passing)) or None
+
+
+def _choose_severity(passed: bool | None, has_fix: bool) -> Severity:
+    if passed is None:
+        return Severity.UNDECIDED
+    return Severity.OK if passed else Severity.WARNING if has_fix else Severity.FAILURE
+
+
 def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> FixResult:
     texts, counts = sheet.texts, [len(sheet.list_passed(entry)) for entry in (own, *fixes)]
-    passed, is_solved = counts[0] == len(result.tests), len(result.tests) in counts
+    passed, is_solved = _judge(sheet, [own]), _judge(sheet, [own, *fixes])
     findings = [
         ReportFinding("fix", Severity.NOTE, fix.title, enumerated([change.title for change in fix.changes])) for fix in result.fixes
     ]
     report = Report(
         "fix",
-        Severity.OK if passed else Severity.WARNING if fixes else Severity.FAILURE,
+        _choose_severity(passed, bool(fixes)),
         headline(texts.marks, verdict.list_claims(sheet, own, fixes, alternative)),
         result.basis,
         tuple(capitalised(text) for text in (*texts.marks, *texts.assumptions)),
@@ -148,13 +166,15 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
         late_ms=sheet.evidence.objective.below_ms,
     )
     doubts = verdict.list_doubts(sheet, own, fixes)
+    missing = result.missing_fact.text if result.missing_fact else ""
     reach = verdict.write_caveat(sheet, own, fixes, result.seeds)
     caveat = joined(
         *doubts,
-        "" if is_solved else texts.advice,
+        texts.advice if is_solved is False else "",
+        missing,
         reach,
         verdict.introduce_alternative(sheet, alternative),
         verdict.name_restrictions(result),
     )
-    withheld = () if passed else texts.withheld
+    withheld = texts.withheld if passed is False else ()
     return replace(result, headline=report.headline, caveat=caveat, withheld=withheld, report=report, passed=passed, is_solved=is_solved)

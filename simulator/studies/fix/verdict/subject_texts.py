@@ -7,7 +7,7 @@ from pydantic import JsonValue
 
 from simulator.studies.fix.verdict.model import Change, Choice, DiffLine
 from simulator.studies.stress.verdict.log_gaps import GapTexts
-from simulator.studies.stress.verdict.model import RouteResult, Slo, StressTest
+from simulator.studies.stress.verdict.model import Input, RouteResult, Slo, StressTest
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +37,7 @@ class SetupTexts:
     weakness: str = ""
     advice: str = ""
     routes: tuple[RouteResult, ...] = ()
+    inputs: tuple[Input, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

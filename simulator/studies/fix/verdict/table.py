@@ -13,6 +13,7 @@ from simulator.studies.fix.search.harm import Harm, HarmKind, find_harm
 from simulator.studies.fix.search.necessity import Need
 from simulator.studies.fix.tasks import Candidate, Flaw, Phase
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts, SetupTexts
+from simulator.studies.stress.verdict.guesses import explain_flips
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, P99, choose_state, format_estimate, format_share
 from simulator.studies.stress.verdict.model import RouteResult, StressCell, StressRow, Value
 from simulator.studies.stress.verdict.routes import MARK, fill_route
@@ -98,6 +99,12 @@ class Sheet:
         """The goals that it is known to pass."""
         return [test for test in self.evidence.goals if (score := self.find(entry, test)) and score.passes]
 
+    def passes_undecided(self, entry: Entry) -> bool:
+        """Whether it passes the undecided tests whatever the guesses are."""
+        evidence = self.evidence
+        ranged = [test for test in evidence.ranged if evidence.setup["tests"][test]["varies"] in evidence.undecided]
+        return all((score := self.find(entry, test)) and score.passes for test in (*evidence.undecided, *ranged))
+
     def find_harm(self, entry: Entry, test: int) -> Harm | None:
         """None also until it has been confirmed."""
         is_measured = all(self.evidence.find("confirm", candidate, test) for candidate in (entry.candidate, ORIGINAL))
@@ -105,7 +112,7 @@ class Sheet:
 
     def list_harm(self, entry: Entry) -> list[Harm]:
         """In the goals and checks, the largest rise first."""
-        harms = [harm for test in self.evidence.tests if (harm := self.find_harm(entry, test))]
+        harms = [harm for test in (*self.evidence.tests, *self.evidence.ranged) if (harm := self.find_harm(entry, test))]
         return sorted(harms, key=lambda harm: harm.before - harm.after)
 
     def describe_harm(self, harm: Harm) -> Phrase:
@@ -133,10 +140,11 @@ def _describe_cell(sheet: Sheet, entry: Entry, test: int) -> StressCell:
     values = {FAILED_OR_LATE: Value(score.share, sheet.format(score), _find_half(score)), P99: Value(p99_ms, duration(p99_ms, 2))}
     watch = N_("Watch before and after") if entry.candidate else N_("Watch this run")
     return StressCell(
-        choose_state(score.passes, score.share),
+        "undecided" if test in sheet.evidence.undecided else choose_state(score.passes, score.share),
         values,
         Phrase(N_("worse")) if harm else sheet.name_flaw(score),
         harm is not None,
+        detail=explain_flips(score.measured["flips"], score.passes) if "flips" in score.measured else "",
         comparison=sentence(sheet.describe_harm(harm)) if harm else _compare(sheet, entry, test, score),
         watch=Phrase(watch),
         routes=sheet.list_routes(score),
