@@ -86,28 +86,48 @@ def read_inputs(options: Options) -> Inputs:
     """Read every file that `options` names. Raises InputError or Mistake with one sentence for the user."""
     _check(options)
     setup = read_proxy_setup(options.proxy_config, options.upstream) if options.proxy_config else None
-    log = read_log(options.recording, options, setup) if options.recording else None
+    log: logs.Recording | logs.SplitLog | None = None
+    if options.recording:
+        log = read_pool_logs(options.recording, options, setup) if setup else read_log(options.recording, options)
     return combined(options, None if options.scenario is None else named_inputs(options.scenario), log, setup)
 
 
-def combined(options: Options, base: Inputs | None, log: logs.Recording | None, setup: proxies.ProxySetup | None) -> Inputs:
+def combined(options: Options, base: Inputs | None, log: logs.Recording | logs.SplitLog | None, setup: proxies.ProxySetup | None) -> Inputs:
     """`base` with the log, the proxy's setup and the changes in `options` applied. The files that `options` names are not read.
 
     The changes apply to every pool of a configuration. A scenario's traffic is that of the first.
     """
-    inputs = _combine_pool(options, base, log, setup)
-    if setup and setup.survey:
-        others = [_combine_pool(options, None, None, pool) for pool in setup.list_pools() if pool.upstream != setup.upstream]
-        rest = Pools(skipped=setup.survey.list_skipped())
-    elif base and base.document.pools and not setup:
-        rest = base.document.pools
-        if not (options.pairs or options.servers or options.objective or options.preset):
-            return replace(inputs, document=inputs.document.model_copy(update={"pools": rest}))
-        others = [_combine_pool(options, Inputs(read_pool(pool)), None, None) for pool in rest.others]
-    else:
+    if setup:
+        return _import_pools(options, base, log, setup)
+    if log:
+        from simulator.inputs.replayed_log import fit_to_log
+
+        document, log, recordings = fit_to_log(base.document if base else None, log)
+        base = base and document and replace(base, document=document, recordings={**base.recordings, **recordings})
+    inputs = _combine_pool(options, base, log, None)
+    rest = base.document.pools if base else None
+    if rest is None:
         return inputs
-    pools = [list_pools(each.document)[0] for each in (inputs, *others)]
-    return replace(inputs, document=parse(dict(join_pools(pools, rest.requests, rest.skipped))))
+    if not (options.pairs or options.servers or options.objective or options.preset):
+        return replace(inputs, document=inputs.document.model_copy(update={"pools": rest}))
+    return _join([inputs, *(_combine_pool(options, Inputs(read_pool(pool)), None, None) for pool in rest.others)], rest)
+
+
+def _import_pools(options: Options, base: Inputs | None, log: logs.Recording | logs.SplitLog | None, setup: proxies.ProxySetup) -> Inputs:
+    from simulator.inputs.pool_traffic import order_pools
+
+    pools = first, *others = order_pools(setup, log, base.document if base else None, base.recordings if base else {})
+    inputs = _combine_pool(options, base, first.log, first.setup)
+    if setup.survey is None:
+        return inputs
+    rest = Pools(requests=[pool.requests for pool in pools] if first.requests else [], skipped=setup.survey.list_skipped())
+    return _join([inputs, *(_combine_pool(replace(options, today=None), None, pool.log, pool.setup) for pool in others)], rest)
+
+
+def _join(pools: Sequence[Inputs], rest: Pools) -> Inputs:
+    documents = [list_pools(pool.document)[0] for pool in pools]
+    recordings = {key: log for pool in pools for key, log in pool.recordings.items()}
+    return replace(pools[0], document=parse(dict(join_pools(documents, rest.requests, rest.skipped))), recordings=recordings)
 
 
 def _combine_pool(options: Options, base: Inputs | None, log: logs.Recording | None, setup: proxies.ProxySetup | None) -> Inputs:
@@ -212,36 +232,30 @@ def read_proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
         return proxies.read(BytesIO(file.read(proxies.MAX_BYTES + 1)), path.name, upstream, include_root=path.absolute().parent)
 
 
-def read_log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.Recording:
-    """The log in the file `name`. `options` and `setup` describe the servers that wrote it."""
+def read_log(name: str, options: Options) -> logs.Recording:
+    """The log in the file `name`. `options` describe the servers that wrote it."""
     from simulator.importers import logs
 
-    current, mapping = _describe_setup(options, setup), _load_mapping(name, options)
+    current, mapping = logs.CurrentSetup(options.today, options.workers, _name_strategy(options)), _load_mapping(name, options)
     with open(name, "rb") as file, explain_failure(name, "log"):
         return logs.read(file, Path(name).name, mapping, servers=options.today, current=current)
 
 
-def read_pool_logs(name: str, options: Options, setups: Sequence[proxies.ProxySetup]) -> logs.SplitLog:
-    """The same for several pools of one configuration. The file is read once."""
+def read_pool_logs(name: str, options: Options, setup: proxies.ProxySetup) -> logs.SplitLog:
+    """The same for each pool of the configuration that wrote it. The file is read once."""
     from simulator.importers import logs
 
-    currents, mapping = [_describe_setup(options, setup) for setup in setups], _load_mapping(name, options)
+    currents, mapping = [replace(pool.current(), workers=options.workers) for pool in setup.list_pools()], _load_mapping(name, options)
     with open(name, "rb") as file, explain_failure(name, "log"):
-        return logs.read_pools(file, Path(name).name, currents, mapping)
+        return logs.read_pools(file, Path(name).name, currents, mapping, servers=options.today, strategy=_name_strategy(options))
 
 
-def _describe_setup(options: Options, setup: proxies.ProxySetup | None) -> logs.CurrentSetup:
-    from simulator.importers import logs
+def _name_strategy(options: Options) -> str | None:
+    """Today's, which may be given as a proxy's directive."""
     from simulator.inputs.proxy_terms import strategy_for
 
-    current = setup.current() if setup else logs.CurrentSetup()
     directive = strategy_for(options.today_strategy or "")
-    return replace(
-        current,
-        servers=options.today or current.servers,
-        strategy=str(directive["name"]) if directive else options.today_strategy or current.strategy,
-        workers=current.workers if options.workers is None else options.workers,
-    )
+    return str(directive["name"]) if directive else options.today_strategy or None
 
 
 def _load_mapping(name: str, options: Options) -> dict[str, object] | None:

@@ -1,8 +1,9 @@
 """Reads request logs and proxy configurations."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from simulator.inputs import simulation_inputs
@@ -12,6 +13,7 @@ from simulator.python_api.tables import Table
 from simulator.scenarios.kernels import compile_on_demand
 
 if TYPE_CHECKING:
+    from simulator.importers.logs import SplitLog
     from simulator.importers.proxies import ProxySetup
     from simulator.scenarios.recordings.recording import Recording
 
@@ -53,11 +55,29 @@ class ProxyConfig:
 
 @dataclass(frozen=True, repr=False, eq=False)
 class Log:
-    """A parsed request log. Pass it to `simulate`, `compare` or `experiment` to replay it."""
+    """A parsed request log. Pass it to `simulate`, `compare` or `experiment` to replay it.
+
+    With a configuration of several pools, it describes the busiest, and `split` has them all. source: how to read it again.
+    """
 
     recording: "Recording"
     proxy_config: ProxyConfig | None = None
     servers: int | None = None
+    split: "SplitLog | None" = None
+    source: simulation_inputs.Options | None = None
+
+    def read_for(self, config: ProxyConfig | None) -> "Recording | SplitLog":
+        """The requests for a configuration. A log that was read without one is read again if there are pools to tell apart."""
+        from simulator.inputs.pool_traffic import drop_routes
+
+        if self.split is None:
+            if config and len(config.setup.list_pools()) > 1 and self.source and self.source.recording:
+                with compile_on_demand():
+                    return simulation_inputs.read_pool_logs(self.source.recording, self.source, config.setup)
+            return self.recording
+        if config is None or self.proxy_config is None or _name_routes(config) == _name_routes(self.proxy_config):
+            return self.split
+        return replace(self.split, recordings={pool: drop_routes(log) for pool, log in self.split.recordings.items()})
 
     @cached_property
     def summary(self) -> dict[str, object]:
@@ -109,6 +129,10 @@ class Log:
         )
 
 
+def _name_routes(config: ProxyConfig) -> list[tuple[str, int, str]]:
+    return [(route.pool, route.position, route.name) for route in config.setup.configuration.list_routes()]
+
+
 def read_proxy_config(path: File, upstream: str | None = None) -> ProxyConfig:
     """Read a file or folder of NGINX, HAProxy, Envoy, Caddy or Traefik, or the output of `nginx -T`. `upstream` selects one of several."""
     require_type("upstream", upstream, str | None, "a string")
@@ -141,4 +165,10 @@ def read_log(
         mapping=as_json(mapping, "mapping") if mapping else None, today=servers, workers=workers, today_strategy=strategy
     )
     with user_errors(), compile_on_demand():  # service times are fitted by simulating
-        return Log(simulation_inputs.read_log(file_name(path), given, proxy_config.setup if proxy_config else None), proxy_config, servers)
+        name = file_name(path)
+        if proxy_config is None:
+            return Log(
+                simulation_inputs.read_log(name, given), servers=servers, source=replace(given, recording=str(Path(name).absolute()))
+            )
+        split = simulation_inputs.read_pool_logs(name, given, proxy_config.setup)
+        return Log(next(iter(split.recordings.values())), proxy_config, servers, split)

@@ -25,7 +25,7 @@ def read_diagram(name: str, options: Mapping[str, object]) -> Scenario:
         base = named_inputs(name)
         if unused := [flag for option, flag in IMPORT_FLAGS.items() if flags(options, option)]:
             raise CommandError(f"{unused[0]} applies to a file that is imported, and {name} is a scenario. Change it with --set.")
-    log = read_log(given.recording, given, None) if given.recording else None
+    log = read_log(given.recording, given) if given.recording else None
     return Scenario(combined(given, base, log, None))
 
 

@@ -62,7 +62,7 @@ SUPPORTED = [
 def _ways(path):
     """The command's and Python's readers, then the upload routes."""
     yield lambda: simulation_inputs.read_proxy_setup(str(path), None)
-    yield lambda: simulation_inputs.read_log(str(path), simulation_inputs.Options(), None)
+    yield lambda: simulation_inputs.read_log(str(path), simulation_inputs.Options())
     yield lambda: imported([str(path)], None, None, None)
     yield lambda: proxies.read(io.BytesIO(path.read_bytes()), path.name)
     yield lambda: _other_kind(io.BytesIO(path.read_bytes()), path.name, None)

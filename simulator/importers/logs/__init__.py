@@ -13,7 +13,6 @@ The file is read in one pass, with times as integer nanoseconds. A preview (prev
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import BinaryIO
 
 from simulator.engine.words import N_
@@ -68,18 +67,22 @@ def _recording(source: Source, filename: str, mapping: Mapping, limits: Limits, 
     servers, current = today(servers), _checked(current)
     if current is None or current.routing is None:
         return read_source(source, _name(filename), mapping, limits, servers, current)
-    pools = [replace(current, servers=servers or current.servers)]
-    return split_log(source, _name(filename), mapping, limits, pools).recordings[current.pool]
+    return split_log(source, _name(filename), mapping, limits, [current], CurrentSetup(servers)).recordings[current.pool]
 
 
 def read_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], mapping: Mapping | dict | None = None,
-               limits: Limits | None = None) -> SplitLog:
-    """A Recording for each pool of one configuration, from one pass over `file`. currents: their setups. Raises Mistake as `read` does."""
+               limits: Limits | None = None, servers: int | None = None, strategy: str | None = None) -> SplitLog:
+    """A Recording for each pool of one configuration, from one pass over `file`. Raises Mistake as `read` does.
+
+    currents: their setups. servers, strategy: today's of the busiest, if the configuration has others.
+    """
     limits = limits or Limits()
     source = Source(file if mapping else refuse_traces(file, limits), limits)
-    for current in currents:
+    stated = CurrentSetup(servers, strategy=strategy)
+    for current in (stated, *currents):
         _checked(current)
-    return split_log(source, _name(filename), configured_mapping(mapping, source.head, currents[0].log_formats), limits, currents)
+    agreed = configured_mapping(mapping, source.head, currents[0].log_formats)
+    return split_log(source, _name(filename), agreed, limits, currents, stated)
 
 
 def replay(recording: Recording, servers: int | None = None) -> dict:

@@ -47,14 +47,19 @@ class SplitLog:
     unevaluated: tuple[Rule, ...] = ()
 
 
-def split_log(source: Source, name: str, mapping: Mapping, limits: Limits, currents: Sequence[CurrentSetup]) -> SplitLog:
-    """currents: the wanted pools of one configuration. Raises Mistake if none of them can be replayed."""
+def split_log(
+    source: Source, name: str, mapping: Mapping, limits: Limits, currents: Sequence[CurrentSetup], stated: CurrentSetup
+) -> SplitLog:
+    """currents: the wanted pools of one configuration. Raises Mistake if none of them can be replayed.
+
+    stated: the servers and strategy that the user gave. They describe one pool, which is taken to be the busiest.
+    """
     routing = currents[0].routing
     assert routing is not None, "the setups come from a configuration"
     trails = Trails(routing)
     hashes = {with_hash(mapping, current).hash for current in currents}
     log = parse_log(source, mapping, limits, trails, sorted(filter(None, hashes)))
-    return _Splitter(log, trails, routing, {current.pool: current for current in currents}).split(name)
+    return _Splitter(log, trails, routing, {current.pool: current for current in currents}).split(name, stated)
 
 
 def with_hash(mapping: Mapping, current: CurrentSetup | None) -> Mapping:
@@ -71,7 +76,7 @@ class _Splitter:
         self._destinations = Destinations(list(currents), self._is_selected)
         self._notes: list[Phrase] = []
 
-    def split(self, name: str) -> SplitLog:
+    def split(self, name: str, stated: CurrentSetup) -> SplitLog:
         """Calibrate each pool on its own rows. This empties the log's columns."""
         pool_of = self._place_rows()
         destinations = self._destinations
@@ -79,6 +84,10 @@ class _Splitter:
         replayed = self._list_replayed(requests)
         if not replayed:
             raise explain_no_pool(destinations, self._routing)
+        busiest = self._currents[replayed[0]]
+        self._currents[replayed[0]] = replace(
+            busiest, servers=stated.servers or busiest.servers, strategy=stated.strategy or busiest.strategy
+        )
         numbers = {pool: number for number, pool in enumerate(self._currents)}
         columns = _divide(self._log.columns, pool_of, [numbers[pool] for pool in replayed])
         rules = [*destinations.unevaluated, *(rule for counts in destinations.pools.values() for rule in counts.unevaluated)]

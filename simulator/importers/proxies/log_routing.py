@@ -11,6 +11,7 @@ from simulator.importers.proxies.routing import Choice, Kind, Request, Route
 from simulator.importers.proxies.selection import is_ip_address
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import ProductKey
+from simulator.scenarios.recordings.methods import METHODS
 from simulator.scenarios.recordings.placement import Placement, Trail
 
 _LOG_FIELDS = {
@@ -45,9 +46,9 @@ class LogRouting:
         choice = self._configuration.choose_route(Request(host, target, method)) if target else self._any_route
         return self._numbers.setdefault(choice, len(self._numbers))
 
-    def find_position(self, pool: str, target: str, method: str) -> int | None:
+    def find_position(self, pool: str, request: Request) -> int | None:
         """The route of a request that is known to have gone to `pool`; None if that is open."""
-        return self._settle_position(pool, self._configuration.choose_route(Request("", target, method)).routes)
+        return self._settle_position(pool, self._configuration.choose_route(request).routes)
 
     def find_settings(self, pool: str, position: int | None) -> str:
         """Equal for routes that are simulated alike."""
@@ -88,7 +89,7 @@ class LogRouting:
 
     def _list_likely(self, trail: Trail, choice: Choice, routeless: set[str]) -> set[str]:
         """The possible pools of requests whose server and backend are not in the configuration."""
-        pools = {route.pool for route in _drop_side_routes(choice.routes)} | routeless
+        pools = {route.pool for route in drop_side_routes(choice.routes)} | routeless
         everyone = {route.pool for route in choice.routes} | routeless
         resolving = {pool for pool in everyone if self._may_resolve(pool, trail.server)}
         return (resolving & pools) or resolving or pools
@@ -100,7 +101,7 @@ class LogRouting:
     def _settle_position(self, pool: str, routes: Iterable[Route]) -> int | None:
         """Of several routes with the same settings, as of a site's HTTP and HTTPS blocks, the most general stands for all."""
         own = [route for route in routes if route.pool == pool] or self._routes.get(pool, [])
-        positions = [route.position for route in sorted(_drop_side_routes(own), key=lambda route: route.kind)]
+        positions = [route.position for route in sorted(drop_side_routes(own), key=lambda route: route.kind)]
         is_alike = all(self.find_settings(pool, position) == self.find_settings(pool, positions[0]) for position in positions[1:])
         return positions[0] if positions and is_alike else None
 
@@ -137,12 +138,18 @@ class LogRouting:
         return {pool: _list_named_ports(self._addresses.get(pool, [])) for pool in self._configuration.names()}
 
 
+def read_endpoint(name: str) -> Request:
+    """What the name of a recording's endpoint shows of its requests: no host and no query. A 1 stands for each ID."""
+    method, _, path = name.replace("{id}", "1").rpartition(" ")
+    return Request("", path if path.startswith("/") else "", method if method in METHODS else "")
+
+
 def _list_named_ports(addresses: Sequence[str]) -> set[str]:
     parts = (address.rpartition(":") for address in addresses)
     return {port for host, _, port in parts if port.isdigit() and not is_ip_address(host.strip("[]"))} if addresses else {_ANY_PORT}
 
 
-def _drop_side_routes(routes: Sequence[Route]) -> Sequence[Route]:
+def drop_side_routes(routes: Sequence[Route]) -> Sequence[Route]:
     """A route for WebSockets or for failures competes with no ordinary one: such requests are not among a log's rows, or are few."""
     return [route for route in routes if route.kind != Kind.SIDE] or routes
 
