@@ -27,7 +27,7 @@ def new_routes(config: Config) -> NDArray[np.void]:
         route["timeout"] = to_ns(options.timeout_ms)
         route["try_timeout"], route["connect_timeout"] = to_ns(retries.try_timeout_ms), to_ns(retries.connect_timeout_ms)
         route["tries"], route["idempotent_only"] = 1 + retries.retries, retries.idempotent_only
-        route["retry_on"], route["retry_statuses"] = _encode_retried_outcomes(retries, config), status_bits(retries.statuses)
+        route["retry_on"], route["retry_statuses"] = _encode_retried_outcomes(retries, config), status_bits([*retries.statuses])
         route["failures"] = PASSIVE_FAILURES | ("rejected" in retries.retry_on) << REJECTED
         route["backoff"], route["backoff_most"] = to_ns(retries.backoff_ms), to_ns(retries.backoff_most_ms)
         route["wait"], route["wait_always"] = to_ns(retries.wait_ms or 0.0), retries.wait_always
