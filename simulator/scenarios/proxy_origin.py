@@ -14,10 +14,11 @@ MAX_WORD = 200
 
 ProductKey = Literal["nginx", "haproxy", "envoy", "caddy", "traefik"]
 PRODUCT_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}
-Scope = Literal["process", "inherited", "route", "pool", "outline"]
+Scope = Literal["process", "inherited", "route", "pool", "outline", "move"]
 """Where a directive is: the global settings, a block that others share, the location or frontend, or the upstream or backend.
 
-The outline of all routes to an NGINX upstream sets no option. Only a patch needs it.
+The outline of all routes to an NGINX upstream sets no option. Only a patch needs it. The same holds for the lines that
+move NGINX's routes from an address to a new upstream block.
 """
 
 Fact = Literal["rate_per_s", "service_ms", "workers"]
@@ -49,6 +50,17 @@ class Finding(Part):
     values: dict[str, int | Word] = Field(default_factory=dict, max_length=4)
 
 
+class StoredRoute(Part):
+    """A simulated route. positions: of the pool's routes that it stands for. directives: those of the first, unless it is the main route.
+
+    is_fixed: a patch leaves its own settings as they are.
+    """
+
+    positions: list[Annotated[int, Field(ge=0)]] = Field(min_length=1, max_length=100_000)
+    directives: list[Directive] = Field(default_factory=list, max_length=MAX_DIRECTIVES, exclude_if=not_)
+    is_fixed: bool = Field(default=False, exclude_if=not_)
+
+
 class Names(Part):
     """The user's own words for the pool, for each server, and for each route: the main one, and then those of the option `routes`.
 
@@ -64,6 +76,7 @@ class ProxyOrigin(Part):
     """`options` are the load balancer options that `directives` gave, and the servers: the setup that changes are measured from.
 
     guesses: the numbers of example traffic that nobody has stated.
+    routes: the main one, and then those of the option `routes`. Empty if the main route stands for all.
     """
 
     product: ProductKey
@@ -73,6 +86,7 @@ class ProxyOrigin(Part):
     directives: list[Directive] = Field(max_length=MAX_DIRECTIVES)
     report: list[Finding] = Field(max_length=MAX_FINDINGS)
     options: dict[str, JsonValue]
+    routes: list[StoredRoute] = Field(default_factory=list, max_length=100, exclude_if=not_)
     names: Names | None = Field(default=None, exclude_if=not_)
     guesses: dict[Fact, float] = Field(default_factory=dict, exclude_if=not_)
 

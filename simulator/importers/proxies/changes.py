@@ -119,7 +119,7 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     originals = setup.selection.originals if setup and has_file else list_examples(origin)
     originals = [own._replace(file=own.file or stored.file) for own, stored in zip(originals, origin.directives, strict=False)]
     plan = Plan(origin.directives, originals, product.key)
-    plan.learn(origin.report, setup.selection if setup and has_file else None)
+    plan.learn(origin, setup.selection if setup and has_file else None)
     try:
         goal, in_file = make_goal(origin, config)
         has_strategy = product.write(plan, goal)

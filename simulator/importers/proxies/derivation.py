@@ -11,7 +11,7 @@ from pydantic import JsonValue
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.selection import Words
 from simulator.scenarios.proxy_origin import Directive, Finding
-from simulator.systems.load_balancer.config import Retries
+from simulator.systems.load_balancer.config import Retries, Route
 from simulator.systems.load_balancer.config.keep_alive import MAX_POOL_SIZE, MAX_POOLED_PER_SERVER
 from simulator.systems.load_balancer.config.resilience import STATUSES
 
@@ -59,6 +59,7 @@ class Derived:
 
     hash: the value for Mapping.hash, if a log can supply the key. variants: by strategy, the options that the product's version implies.
     routes: the retry settings and timeouts of each route, where a patch covers them all.
+    other_routes: the option `routes`. A reader leaves it empty, because it sees the directives of one route.
     """
 
     options: Json = field(default_factory=dict)
@@ -68,6 +69,7 @@ class Derived:
     findings: list[Finding] = field(default_factory=list)
     variants: dict[str, Json] = field(default_factory=dict)
     routes: Sequence[Mapping[str, Words]] = ()
+    other_routes: Sequence[Route] = ()
 
 
 class Reader:

@@ -54,7 +54,8 @@ def _comment_servers(plan: Plan, without: list[Edit], edits: list[Edit]) -> list
             return None
         commented.append(edit._replace(add=show_servers(marked).decode().removesuffix("\n")))
     is_json = any(step.directive.words[2:] == ["json"] for step in plan.find("cluster"))
-    is_new_block = any(edit.before and edit not in without for edit in edits)
+    places = {edit._replace(add="") for edit in without}
+    is_new_block = any(edit.before and edit._replace(add="") not in places for edit in edits)
     return None if others or is_json or is_new_block else commented
 
 
@@ -130,8 +131,10 @@ def _note_servers(document: ScenarioDocument, plan: Plan, goal: Goal) -> Iterato
 
 
 def _note_reach(origin: ProxyOrigin, plan: Plan) -> Iterator[Phrase]:
-    """The simulation sends all requests through one route. With an outline, the writer covers the others."""
-    if any(directive.scope == "outline" for directive in origin.directives):
+    """For a simulation that sends all requests through one route. With an outline, the writer covers the others."""
+    if origin.routes and origin.product in ("caddy", "envoy", "traefik") and any(step.is_changed for step in plan.steps):
+        yield Phrase(N_("The other routes to these servers get the same changes, but keep timeouts and retries of their own."))
+    if origin.routes or any(directive.scope == "outline" for directive in origin.directives):
         return
     if not (origin.reports("same_route") or origin.reports("other_route")):
         return

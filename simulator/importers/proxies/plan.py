@@ -6,10 +6,11 @@ from itertools import count
 from typing import NamedTuple
 
 from simulator.importers.proxies.derivation import Server
+from simulator.importers.proxies.reasons import drop_single_route
 from simulator.importers.proxies.redaction import OMITTED, example_address
 from simulator.importers.proxies.selection import Original, Selection, Words
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.proxy_origin import Directive, Finding, Scope
+from simulator.scenarios.proxy_origin import Directive, Finding, ProxyOrigin, Scope
 from simulator.systems.load_balancer.config import Config
 
 Change = Callable[[Words], list[Words]]
@@ -71,6 +72,14 @@ class Step:
         return self.is_added or [list(words) for words in self.result] != [list(self.original.words)]
 
 
+class Sibling(NamedTuple):
+    """Another route to the pool. goal: None if it is to stay as it is, which is always so if it is fixed (see Selection)."""
+
+    plan: "Plan"
+    goal: Goal | None
+    is_fixed: bool
+
+
 class Plan:
     """The directives of an upstream, with the changes that a product's writer asks for.
 
@@ -79,7 +88,8 @@ class Plan:
     balancers: how many the scenario has, which the user may have corrected.
     withheld: why no patch may be written, if so. It is a sentence that also says what would allow one.
     refused: the same for lines that the user copies by hand.
-    findings: the report on the file. host, is_https and siblings are as in a Selection.
+    findings: the report on the file. host and is_https are as in a Selection.
+    siblings: the pool's other routes, by position. simulated: the positions that each simulated route stands for, the main one first.
     """
 
     def __init__(self, directives: Sequence[Directive], originals: Sequence[Original], key: Callable[[Words], str]) -> None:
@@ -92,30 +102,26 @@ class Plan:
         self.refused: Phrase | None = None
         self.findings: list[Finding] = []
         self.host, self.is_https = "", False
-        self.siblings: list[Plan] = []
+        self.siblings: dict[int, Sibling] = {}
+        self.simulated: list[list[int]] = []
         self._key = key
 
-    def learn(self, report: Sequence[Finding], selection: Selection | None) -> None:
-        """Take in what the directives do not show. Host names and the lines of other routes are only in the user's file."""
+    def learn(self, origin: ProxyOrigin, selection: Selection | None) -> None:
+        """Take in what the directives do not show. Host names are only in the user's file."""
         if selection is None:
-            self.findings = list(report)
-            self.host = OMITTED if any(found.reason == "names_host" for found in report) else ""
+            self.findings = list(origin.report)
+            self.host = OMITTED if origin.reports("names_host") else ""
             return
-        self.findings = [*report, *selection.findings]
+        self.findings = [*origin.report, *(drop_single_route(selection.findings) if origin.routes else selection.findings)]
         self.host, self.is_https = selection.host, selection.is_https
-        for other in selection.siblings if self.is_patch else ():
-            sibling = Plan(other.directives, other.originals, self._key)
-            sibling.is_patch, sibling.file_text = True, self.file_text
-            sibling.learn((), other)
-            self.siblings.append(sibling)
 
     def choose_name(self, name: str) -> str:
         """`name` for a new block, with a number if the file has it already."""
         return next(each for number in count(1) if (each := f"{name}{number if number > 1 else ''}") not in self.file_text)
 
     def find(self, *keys: str) -> list[Step]:
-        """The file's directives with one of these keys, apart from those of an outline."""
-        steps = (step for step in self.steps if not step.is_added and step.directive.scope != "outline")
+        """The file's directives with one of these keys, apart from those of an outline or a move."""
+        steps = (step for step in self.steps if not step.is_added and step.directive.scope not in ("outline", "move"))
         return [step for step in steps if self._key(step.directive.words) in keys]
 
     def add(self, scope: Scope, words: Words) -> None:

@@ -1,6 +1,6 @@
 """The options that a scenario would have if its proxy's file were patched and imported again. The stored directives are enough."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from pydantic import JsonValue
 
@@ -8,6 +8,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.changes import list_examples, make_goal
 from simulator.importers.proxies.comparison import match_by_position
 from simulator.importers.proxies.derivation import Derived
+from simulator.importers.proxies.following import add_siblings
 from simulator.importers.proxies.new_ports import adopt_ports
 from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.plan import Goal, Plan
@@ -16,11 +17,12 @@ from simulator.importers.proxies.redaction import example_address
 from simulator.importers.proxies.releases import find_requirement
 from simulator.importers.proxies.responsibility import without_directive
 from simulator.importers.proxies.returning_clients import count_clients
+from simulator.importers.proxies.route_settings import RouteReader, limit_timeout
 from simulator.importers.proxies.scenario import Clients, combine, config_of
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import PRODUCT_NAMES, ProxyOrigin
+from simulator.scenarios.proxy_origin import PRODUCT_NAMES, Directive, ProxyOrigin
 from simulator.scenarios.withheld import Withheld
 from simulator.systems.load_balancer.config import STORED_NEVER_MS, Config
 
@@ -32,12 +34,10 @@ def read_back(document: ScenarioDocument, wanted: Mapping[str, object]) -> dict[
 
     What the proxy cannot do is missing from the result. A patch towards the result gives the result again.
     """
-    config, origin = config_of(wanted), origin_of(document)
-    config = _drop_unwritable(document, config)
-    product = PRODUCTS[origin.product]
+    config, origin = _drop_unwritable(document, config_of(wanted)), origin_of(document)
     for _ in range(_ROUNDS):
         plan, goal = plan_patch(document, config)
-        result = import_again(document, config, product.derive(plan.directives(), count_clients(origin, config)))
+        result = import_again(document, config, plan.directives(), [sibling.plan.directives() for sibling in plan.siblings.values()])
         if result == config:
             if goal.adds_servers:  # they are comments at first, so a writer must also accept the rest without them
                 plan_patch(document, config, adds_servers=False)
@@ -75,10 +75,11 @@ def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | N
     plan.is_patch = True
     plan.balancers = _get_options(document).balancers.count
     plan.file_text = b"\n".join(setup.files.values()).decode("latin-1") if setup else ""
-    plan.learn(origin.report, setup.selection if setup else None)
+    plan.learn(origin, setup.selection if setup else None)
     goal, _in_file = make_goal(origin, config, match_by_position)
     if not adds_servers:
         goal = goal._replace(fates=[fate[:1] for fate in goal.fates])
+    add_siblings(plan, goal, origin, setup.selection if setup else None)
     product.write(plan, goal)
     adopt_ports(plan)
     edits = product.edits(plan)
@@ -89,9 +90,17 @@ def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | N
     return plan, goal
 
 
-def import_again(document: ScenarioDocument, config: Config, derived: Derived) -> Config:
-    """The patched file's options with the traffic and the machines of `config`. Raises Mistake if their servers do not match."""
+def import_again(
+    document: ScenarioDocument, config: Config, directives: Sequence[Directive], routes: Sequence[Sequence[Directive]]
+) -> Config:
+    """The patched file's options with the traffic and the machines of `config`. Raises Mistake if their servers or routes do not match.
+
+    routes: the directives of each simulated route besides the main one.
+    """
     origin, count = origin_of(document), sum(group.count for group in config.servers)
+    derived = PRODUCTS[origin.product].derive(directives, count_clients(origin, config))
+    if len(routes) != len(config.routes):
+        raise Mistake("config", N_("The scenario has other routes than its configuration. Import the file again."))
     if derived.servers and len(derived.servers) != count:
         raise Mistake("config", N_("The patched configuration would have another number of servers than the scenario."))
     strategy = derived.options["strategy"]
@@ -102,6 +111,10 @@ def import_again(document: ScenarioDocument, config: Config, derived: Derived) -
     if config.detection_ms == STORED_NEVER_MS:  # no directive sets it, and another spelling would appear as a change
         derived.options["detection_ms"] = STORED_NEVER_MS
     clients = Clients(_find_client_timeout(origin, config), has_keys=bool(origin.options.get("recorded_sources")))
+    if routes:
+        reader = RouteReader(origin.product, directives)
+        limits = [clients.timeout_ms if origin.product == "envoy" else route.timeout_ms for route in config.routes]
+        derived.other_routes = [limit_timeout(reader.read(own).route, limit) for own, limit in zip(routes, limits, strict=True)]
     return combine(config, derived, clients, has_actions=True, findings=[])
 
 
@@ -131,9 +144,10 @@ def _find_client_timeout(origin: ProxyOrigin, config: Config) -> float | None:
     """Only Envoy has a timeout for the whole request. A scenario has the shorter of that and the clients' own."""
     if origin.product != "envoy":
         return config.timeout_ms
-    stored = origin.options.get("timeout_ms")
-    is_routes = stored == PRODUCTS["envoy"].derive(origin.directives, 0).options["timeout_ms"]
-    return stored if isinstance(stored, int | float) and not is_routes else None
+    reader = RouteReader("envoy", origin.directives)
+    in_file = [reader.main, *(reader.read(route.directives) for route in origin.routes[1:])]
+    pairs = zip(config_of(origin.options).list_routes(), in_file, strict=False)
+    return next((stored.timeout_ms for stored, own in pairs if stored.timeout_ms != own.route.timeout_ms), None)
 
 
 def _drop_unwritable(document: ScenarioDocument, wanted: Config) -> Config:

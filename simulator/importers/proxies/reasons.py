@@ -1,9 +1,12 @@
 """The explanations in a report. Scenarios store their keys, so a key keeps its meaning and its placeholders."""
 
+from collections.abc import Iterable
+
 from simulator.engine.words import N_
 from simulator.importers.report.reason import Reason
 from simulator.scenarios.proxy_origin import Finding
 
+_MIXED = N_("Also uses these servers. Only its timeouts and retries are simulated; its other settings are taken from line {line}.")
 REASONS = {
     "sets": Reason("used", N_("Sets {option}.")),
     "default": Reason("used", N_("Not in the file: the product's default applies.")),
@@ -244,6 +247,18 @@ REASONS = {
     "only_redirects": Reason(
         "approximated", N_("This router redirects to HTTPS, so the servers may get no requests at all. All are sent to them."), True
     ),
+    "own_route": Reason("used", N_("Also uses these servers, and is simulated with its own timeouts and retries.")),
+    "mixed_route": Reason("approximated", _MIXED, True),
+    "fixed_route": Reason("approximated", _MIXED),
+    "idle_route": Reason("ignored", N_("Also uses these servers, but gets no requests in the simulation.")),
+    "assumed_routes": Reason(
+        "approximated",
+        N_("The routes' shares of the requests are assumed: the main route gets two thirds. Add a log for the real ones."),
+        True,
+    ),
+    "routes_left_out": Reason(
+        "ignored", N_("Without a log, at most {most} kinds of route settings are simulated. Routes that are left out: {count}."), True
+    ),
     "other_frontend": Reason("ignored", N_("Also uses these servers; only the limits of the first frontend are simulated.")),
     "other_upstream": Reason("ignored", N_("Not the selected upstream.")),
     "not_included": Reason("ignored", N_("The included files were not read. Use the output of nginx -T to have them all."), True),
@@ -298,6 +313,17 @@ REASONS = {
     ),
     "any_error": Reason("approximated", N_("Every error counts as a failure, whatever its status.")),
 }
+
+_SINGLE_ROUTE = ("same_route", "other_route", "side_route")
+
+
+def drop_single_route(findings: Iterable[Finding]) -> list[Finding]:
+    """Without the findings that hold only if one route is simulated in place of all."""
+    return [
+        found
+        for found in findings
+        if found.reason not in _SINGLE_ROUTE and (found.reason, found.directive) != ("other_middleware", "retry")
+    ]
 
 
 def finding(directive: str, reason: str, file: str = "", line: int | None = None, /, **values: int | str) -> Finding:

@@ -14,10 +14,12 @@ from simulator.importers.proxies.derivation import Derived, Json, Server, first_
 from simulator.importers.proxies.example_traffic import build_example, check_groups, guess_traffic
 from simulator.importers.proxies.logged_traffic import add_logged_traffic
 from simulator.importers.proxies.nginx.selection import server_hash
+from simulator.importers.proxies.pool_routes import Groups, assume_classes, assume_groups, read_routes, record_routes
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
 from simulator.importers.proxies.returning_clients import assume_clients
+from simulator.importers.proxies.route_settings import limit_timeout
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.checked import checked, loaded
@@ -57,7 +59,10 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
         count = assume_clients(setup, old, recording)
         old = old.model_copy(update={"sources": old.sources.model_copy(update={"population": count})})
         findings += [finding("sources.population", "assumed_clients", count=count)] if count else []
-    derived = setup.derive(old.sources.population)
+    old, groups = _choose_routes(setup, document, old, findings)
+    setup = setup.follow_route(groups[0][0]) if groups else setup
+    derived, routes = setup.derive(old.sources.population), read_routes(setup, groups, old.sources.population)
+    derived.other_routes = [limit_timeout(route, _client_timeout(document, old)) for route in routes.options]
     has_keys = recording is not None and recording.hashed is not None
     _place_servers(setup, derived, has_keys, findings)
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
@@ -67,11 +72,12 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     actions = _actions(document, old, new, findings)
     canonical = new.model_dump(mode="json")
     options = {name: value for name, value in canonical.items() if name not in TRAFFIC}
+    origin = setup.origin(derived, options, findings).model_copy(update={"guesses": guesses})
     return bare(document.document()) | {
         "config": canonical,
         "actions": actions,
         "compare": _lanes(setup, derived, new),
-        "proxy": setup.origin(derived, options, findings).model_copy(update={"guesses": guesses}).model_dump(mode="json"),
+        "proxy": record_routes(origin, setup, routes).model_dump(mode="json"),
     }
 
 
@@ -81,6 +87,7 @@ def combine(old: Config, derived: Derived, clients: Clients, has_actions: bool, 
     facts = {path: attrgetter(path)(old) for path in (*APPLICATION, *TRAFFIC) if "." in path}  # their groups are otherwise the proxy's
     limits = (clients.timeout_ms, derived.options.get("timeout_ms"))
     config |= nested(derived.options | facts)
+    config["routes"] = [route.model_dump(mode="json") for route in derived.other_routes]
     config["servers"] = _groups(old, derived.servers, has_actions, findings)
     config["timeout_ms"] = min((limit for limit in limits if isinstance(limit, int | float)), default=None)
     config["zones"] = old.zones.model_dump() | {"routing": "any"}
@@ -91,6 +98,14 @@ def combine(old: Config, derived: Derived, clients: Clients, has_actions: bool, 
 def config_of(options: Mapping[str, object]) -> Config:
     """Load balancer options, validated. Raises Mistake."""
     return checked(Config, loaded(dict(options)), "config")
+
+
+def _choose_routes(setup: ProxySetup, document: ScenarioDocument, old: Config, findings: list[Finding]) -> tuple[Config, Groups]:
+    """The routes to simulate, and `old` with classes for them. A scenario's own classes and its log stay on the main route."""
+    is_assumed = document.proxy is not None and document.proxy.reports("assumed_routes")
+    classes = [] if is_assumed else [request_class.model_copy(update={"route": 0}) for request_class in old.classes]
+    groups = [] if classes or old.fan_out > 1 or old.arrivals.law == "recorded" else assume_groups(setup, findings)
+    return old.model_copy(update={"classes": assume_classes(len(groups)) if groups else classes}), groups
 
 
 def _groups(old: Config, servers: list[Server], has_actions: bool, findings: list[Finding]) -> list[JsonValue]:

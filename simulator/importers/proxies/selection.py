@@ -50,8 +50,9 @@ class Selection:
     originals: one for each directive. addresses: one for each server, as written. logged_as: the same, as the access log has them.
     log_formats: the format strings of the whole file. others_logged_as: NGINX's servers of other upstreams.
     host: the Host header of the requests, if the file names one. is_https: whether the file shows that clients use HTTPS.
-    siblings: the other routes to these servers, which a patch changes in the same way.
     places: lines count through the joined files of a folder, until this finds their own.
+    routes: the own directives of each route to these servers, by position; empty if the product's routes have none.
+    position: that of the selected route. is_fixed: of one of `routes`, that a patch must leave its settings as they are.
     """
 
     name: str
@@ -66,7 +67,13 @@ class Selection:
     host: str = ""
     is_https: bool = False
     places: Places = field(default_factory=Places)
-    siblings: "list[Selection]" = field(default_factory=list)
+    routes: "list[Selection]" = field(default_factory=list)
+    position: int | None = None
+    is_fixed: bool = False
+
+    def get_route(self, position: int) -> "Selection":
+        """One of `routes`."""
+        return self.routes[position] if self.routes else Selection(self.name)
 
     def add(self, scope: Scope, words: Words, place: tuple[str, int], original: Original) -> None:
         """Append a directive. `words` must be redacted already; `place` is the file's label and the line."""

@@ -17,6 +17,7 @@ from simulator.importers.proxies.nginx.selection import Configuration as NginxCo
 from simulator.importers.proxies.pools import Survey, select, survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
+from simulator.importers.proxies.routing import Route
 from simulator.importers.proxies.selection import Selection, choose
 from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_in, text_of
 from simulator.importers.unsupported import unsupported_kind
@@ -73,10 +74,20 @@ class ProxySetup:
 
     def follow_origin(self, origin: ProxyOrigin) -> "ProxySetup":
         """The setup with the settings of the route that a scenario was imported with."""
-        position = find_position(origin.directives)
-        if position is None or position == find_position(self.selection.directives):
+        position = origin.routes[0].positions[0] if origin.routes else find_position(origin.directives)
+        return self if position is None else self.follow_route(position)
+
+    def follow_route(self, position: int) -> "ProxySetup":
+        """The setup with the settings of one of the pool's routes, if it has that."""
+        if position == self.selection.position or position >= len(self.list_routes()):
             return self
         return replace(self, selection=select(self.configuration, self.upstream, position))
+
+    def list_routes(self) -> list[Route]:
+        """Those of the pool, by position."""
+        return sorted(
+            (route for route in self.configuration.list_routes() if route.pool == self.upstream), key=lambda route: route.position
+        )
 
     def derive(self, clients: int = 0) -> Derived:
         """The options for a scenario with so many sources."""

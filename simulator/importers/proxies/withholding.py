@@ -54,9 +54,9 @@ def require_definitions(plan: Plan, reason: str) -> None:
         withhold_if_reported(plan, reason, _UNREAD)
 
 
-def require_equal_routes(plan: Plan) -> None:
-    """Call it if a route's settings change. The simulation sent all requests through that route."""
-    withhold_if_reported(plan, "other_route", _OTHER_ROUTE)
+def require_equal_routes(plan: Plan, reason: str = "other_route") -> None:
+    """Call it if a route's settings change. reason: that of the routes whose requests were simulated with those settings."""
+    withhold_if_reported(plan, reason, _OTHER_ROUTE)
 
 
 def require_listed_servers(plan: Plan, goal: Goal) -> None:

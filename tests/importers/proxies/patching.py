@@ -105,7 +105,7 @@ def apply_patch(document, config, setup, folder):
 def import_patched(content, config, upstream):
     """The config of an ordinary import, with the traffic and the machines of `config`."""
     names = proxies.upstreams(io.BytesIO(content), "proxy.conf")
-    base = scenario(**config | {"timeout_ms": None})
+    base = scenario(**config | {"timeout_ms": None, "classes": [], "routes": []})
     return import_file(content, upstream if upstream in names else "backend_pool", base=base)[0].config
 
 

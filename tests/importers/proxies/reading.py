@@ -34,6 +34,11 @@ def import_without_cookie(text, base=None):
         return applied(text, base)
 
 
+def drop_names(document):
+    """The document as others than its owner may see it."""
+    return document.document() | {"proxy": document.proxy.model_dump(mode="json", exclude={"names"})}
+
+
 def option(document, path):
     return reduce(getattr, path.split("."), document.options)
 

@@ -28,13 +28,18 @@ CASES = [
     (haproxy(L7), {STATUSES: [], RETRY_ON: ["refused"]}),
     *(
         (haproxy(f"{L7} {condition}"), {SPARES_POSTS: True, STATUSES: [500, 502, 503, 504]})
-        for condition in ("if { method POST PATCH }", "if !METH_GET", "unless METH_GET", "if ! { method GET HEAD }")
+        for condition in (
+            "if METH_POST",
+            "if METH_PUT || METH_POST",
+            "if { method POST PATCH }",
+            "if !METH_GET",
+            "unless METH_GET",
+            "if ! { method GET HEAD }",
+        )
     ),
     *(
         (haproxy(f"{L7} {condition}"), {SPARES_POSTS: False})
         for condition in (
-            "if METH_POST",
-            "if METH_PUT || METH_POST",
             "if METH_GET",
             "unless METH_POST",
             "if METH_POST { path /pay }",

@@ -6,6 +6,7 @@ import pytest
 
 from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies.patching import CHECKS, fix_config, import_file
+from tests.importers.proxies.reading import drop_names
 from tests.importers.proxies.sites import caddy, envoy, haproxy, patch, traefik
 
 HOST = "shop.example"
@@ -50,7 +51,7 @@ def test_a_check_sends_the_host_of_requests_which_is_not_stored(text, tmp_path):
     document, _setup = import_file(text)
     assert patch(text, tmp_path, "health checks").count(HOST) - text.count(HOST) == (text in NAMED)
     assert document.proxy.reports("names_host") == (text in NAMED)
-    assert HOST not in json.dumps([document.document(), fix_config(document, "health checks")])
+    assert HOST not in json.dumps([drop_names(document), fix_config(document, "health checks")])
 
 
 @pytest.mark.parametrize(

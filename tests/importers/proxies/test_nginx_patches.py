@@ -9,7 +9,7 @@ from simulator.importers.proxies.read_back import read_back
 from simulator.scenarios.document import merged, parse
 from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies.patching import fix_config, import_file, patch_file, run_patch, side, write_files
-from tests.importers.proxies.reading import read
+from tests.importers.proxies.reading import read, scenario
 
 POOLS = "upstream shop {\n  server a:80;\n  server b:80;\n}\nupstream blog {\n  server c:80;\n}\n"
 SITES = {
@@ -82,9 +82,9 @@ SITES = {
 }
 
 
-def import_site(main="", other="", server=""):
+def import_site(main="", other="", server="", base=None):
     locations = f"location / {{ proxy_pass http://shop; {main} }}\nlocation /b {{ proxy_pass http://shop; {other} }}"
-    return import_file(f"{POOLS}server {{\n{server}\n{locations}\n}}\n", "shop")
+    return import_file(f"{POOLS}server {{\n{server}\n{locations}\n}}\n", "shop", base=base)
 
 
 def with_balancers(document, count):
@@ -133,10 +133,15 @@ def test_a_file_that_routes_share_changes_only_if_all_need_that(remedy, is_copie
     ids=range(10),
 )
 def test_changes_that_a_route_cannot_follow_are_withheld(lines, remedies):
-    document, _setup = import_site(**lines)
+    document, _setup = import_site(**lines, base=scenario(classes=[{"demand": 2}]))  # its classes keep all requests on the main route
     with pytest.raises(Withheld):
         fix_config(document, *remedies)
     assert "least_conn;" in list_added(document, fix_config(document, "least connections"))
+
+
+def test_a_simulated_route_without_retries_withholds_nothing():
+    config = fix_config(import_site(other="proxy_next_upstream off;")[0], "max_fails")
+    assert (config["passive"]["max_fails"], config["routes"][0]["retries"]["retries"]) == (3, 0)
 
 
 def test_a_server_that_stays_in_rotation_needs_the_simulated_settings_in_all_routes():
@@ -161,11 +166,8 @@ def test_a_scenario_of_an_earlier_release_gets_the_patch_for_all_routes(tmp_path
     assert [route["*_connect_timeout"] for route in read(patched, "shop").derive().routes] == [("250ms",)] * 2
 
 
-@pytest.mark.parametrize("remedy", ["more servers", "least connections"])
-def test_an_address_gets_no_upstream_block(remedy):
+def test_an_address_needs_no_upstream_block_for_the_settings_of_its_routes():
     document, _setup = import_file("server {\nlocation / { proxy_pass http://a:80; }\nlocation /b { proxy_pass http://a:80; }\n}")
-    with pytest.raises(Withheld):
-        fix_config(document, remedy)
     assert list_added(document, fix_config(document, "connect timeout")) == ["proxy_connect_timeout 250ms;"]
 
 

@@ -5,6 +5,7 @@ import yaml
 
 from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies.patching import fix_config, import_file
+from tests.importers.proxies.reading import scenario
 from tests.importers.proxies.sites import caddy, envoy, haproxy, patch, traefik
 
 GUARD = "http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE }"
@@ -15,9 +16,9 @@ CONNECTS = {"retry_policy": {"retry_on": "connect-failure", "num_retries": 1}}
 
 
 @pytest.mark.parametrize(
-    ("text", "is_complete", "is_added"),
+    ("text", "spares_posts", "is_added"),
     [
-        (haproxy("http-request disable-l7-retry if METH_POST"), False, True),
+        (haproxy("http-request disable-l7-retry if METH_POST"), True, True),
         (haproxy(f"http-request allow if {{ src 10.0.0.0/8 }}\n  {WRITES}"), False, True),
         (haproxy(frontend=f"{GUARDED}\nfrontend partners\n  default_backend app"), False, True),
         (haproxy(frontend=f"{GUARDED}\nfrontend partners\n  {GUARDED}"), True, True),
@@ -25,8 +26,8 @@ CONNECTS = {"retry_policy": {"retry_on": "connect-failure", "num_retries": 1}}
         (f"listen app\n  mode http\n  {WRITES}\n  server a a:80\n", True, False),
     ],
 )
-def test_the_backend_itself_gets_a_complete_guard(text, is_complete, is_added, tmp_path):
-    assert import_file(text)[0].options.retries.idempotent_only == is_complete
+def test_the_backend_itself_gets_a_complete_guard(text, spares_posts, is_added, tmp_path):
+    assert import_file(text)[0].options.retries.idempotent_only == spares_posts
     patched = patch(text, tmp_path, "statuses")
     rules = [line.strip() for line in patched.rpartition("backend app")[2].splitlines() if "http-request" in line]
     assert rules[0] == (GUARD if is_added else WRITES)
@@ -48,6 +49,17 @@ def test_the_backend_itself_gets_a_complete_guard(text, is_complete, is_added, t
 def test_haproxy_keeps_the_timeouts_that_follow_a_shortened_one(text, remedy, kept, tmp_path):
     lines = [line.strip() for line in patch(text, tmp_path, remedy).partition("\nbackend app")[2].splitlines()]
     assert [line for line in lines if line.startswith("timeout") and line.split()[1] not in ("server", "connect")] == kept
+
+
+def test_more_retries_do_not_repeat_the_methods_that_a_guard_leaves_out(tmp_path):
+    text = haproxy("retry-on all-retryable-errors\n  retries 1\n  http-request disable-l7-retry if METH_POST")
+    assert [GUARD in patch(text, tmp_path, retries={"retries": retries}) for retries in (0, 2)] == [False, True]
+
+
+def test_routes_that_were_simulated_as_one_must_be_alike():
+    document, _setup = import_file(envoy({"/": {}, "/export": {"timeout": "60s"}}), base=scenario(classes=[{"demand": 2}]))
+    with pytest.raises(Withheld):
+        fix_config(document, "retries")
 
 
 def test_every_caddy_handler_gets_the_lines_except_a_different_side_route(tmp_path):
@@ -120,10 +132,9 @@ def test_envoy_retries_the_failed_connections_of_posts_as_simulated(share, condi
         ),
         (traefik([{"middlewares": ["auth@docker"]}]), "two choices", None),
         (traefik(serversTransport="tls@kubernetescrd"), "retries", None),
-        (traefik([{}, {"middlewares": ["retry"]}], RETRY), "retries", "two choices"),
+        (traefik([{}, {"middlewares": ["limit"]}], {"limit": {"inFlightReq": {"amount": 9}}}), "circuit breaker", "retries"),
         (traefik([{}, {"middlewares": ["auth@docker"]}]), "retries", "two choices"),
         (envoy({"/": CONNECTS}), "statuses", "connect timeout"),
-        (envoy({"/": {}, "/export": {"timeout": "60s"}}), "retries", "least connections"),
         (envoy(load_assignment={}, type="EDS"), "more servers", "least connections"),
     ],
 )

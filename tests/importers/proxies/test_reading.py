@@ -8,7 +8,7 @@ import yaml
 
 from simulator.importers import proxies
 from simulator.scenarios.mistake import Mistake
-from tests.importers.proxies.reading import SAMPLES, applied, option, read, scenario, servers, statuses
+from tests.importers.proxies.reading import SAMPLES, applied, drop_names, option, read, scenario, servers, statuses
 
 EXPECTED = {
     "nginx": (
@@ -82,7 +82,7 @@ def test_sample_gives_its_options_and_keeps_no_secret(product):
     assert document.proxy.product == product
     assert {path: option(document, path) for path in options} == options
     assert {name: servers(document, name) for name in by_server} == by_server
-    assert not re.search(r"hunter2|198\.51", json.dumps([document.document(), proxies.report_of(document, str)]))
+    assert not re.search(r"hunter2|198\.51", json.dumps([drop_names(document), proxies.report_of(document, str)]))
 
 
 @pytest.mark.slow

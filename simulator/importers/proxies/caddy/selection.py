@@ -165,15 +165,17 @@ def _select_handler(name: str, route: Route) -> Selection:
 
 
 def _add_other_routes(selection: Selection, route: Route, routes: list[Route]) -> None:
-    """A snippet's handler occurs once for each import, but is edited only once."""
-    settings, places = _settings(route.node), {route.node.place}
-    for other in (other for other in routes if other is not route):
+    """A side route with other settings has them on purpose."""
+    settings = _settings(route.node)
+    for position, other in enumerate(routes):
         is_same = _settings(other.node) == settings
+        selection.routes.append(_select_handler(selection.name, other))
+        selection.routes[-1].is_fixed = other.is_side and not is_same
+        if other is route:
+            selection.position = position
+            continue
         reason = "same_route" if is_same else "side_route" if other.is_side else "other_route"
         selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, *other.node.place, line=route.node.line))
-        if is_same and other.node.place not in places:
-            places.add(other.node.place)
-            selection.siblings.append(_select_handler(selection.name, other))
 
 
 def _sites(top: list[Node]) -> list[Node]:

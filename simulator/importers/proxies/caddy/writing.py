@@ -56,13 +56,15 @@ def policy_of(strategy: Json, weights: list[int]) -> Words | None:
 def write(plan: Plan, goal: Goal) -> bool:
     """Plan the changes. False if Caddy has nothing like the wanted strategy."""
     has_strategy = _write_handler(plan, goal)
-    for sibling in plan.siblings:
-        _write_handler(sibling, goal)
-        plan.withheld = plan.withheld or sibling.withheld
+    for sibling in plan.siblings.values():
+        if sibling.goal:
+            _write_handler(sibling.plan, sibling.goal)
+            plan.withheld = plan.withheld or sibling.plan.withheld
     require_definitions(plan, "not_imported")
     require_listed_servers(plan, goal)
     if any(step.is_changed for step in plan.steps):
         require_equal_routes(plan)
+        require_equal_routes(plan, "mixed_route")  # each handler is a balancer of its own
     return has_strategy
 
 
@@ -95,7 +97,11 @@ def example(words: Words, index: int) -> Original:
 
 def edits(plan: Plan) -> list[Edit]:
     """Those of all handlers. A line of a snippet that several of them import is edited once."""
-    return list(dict.fromkeys(edit for each in (plan, *plan.siblings) for edit in _edit_handler(each)))
+    by_place: dict[tuple[str, int], Plan] = {}
+    for own in (plan, *(sibling.plan for sibling in plan.siblings.values())):
+        for handler in own.find("handler")[:1]:
+            by_place.setdefault(_place(handler), own)
+    return list(dict.fromkeys(edit for own in by_place.values() for edit in _edit_handler(own)))
 
 
 def _edit_handler(plan: Plan) -> list[Edit]:

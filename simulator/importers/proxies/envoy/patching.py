@@ -16,6 +16,7 @@ from simulator.importers.proxies.selection import DataPath, Words
 from simulator.scenarios.proxy_origin import Scope
 
 _HEADERS = ("cluster", "route", "tcp_proxy", "virtual_host", "stateful_session")
+_ENTRIES = ("endpoint", "stateful_session")
 _PREVIOUS_HOSTS: Json = {
     "name": "envoy.retry_host_predicates.previous_hosts",
     "typed_config": {"@type": "type.googleapis.com/envoy.extensions.retry.host.previous_hosts.v3.PreviousHostsPredicate"},
@@ -31,14 +32,11 @@ _LITERALS: dict[str, JsonValue] = {
 
 def change_data(documents: Json, plan: Plan) -> None:
     """Make the plan's changes in `documents`, which has a list for each file."""
-    changed = [step for step in plan.steps if step.is_changed]
-    fields = [step for step in changed if step.directive.words[0] not in ("endpoint", "stateful_session")]
-    written = {words[0] for step in plan.steps for words in step.result if words}
     blocks = _find_blocks(documents, plan)
-    _change_fields(blocks, fields, written)
-    for sibling in plan.siblings:
-        _change_fields(_find_blocks(documents, sibling), [step for step in fields if step.directive.scope != "pool"], written)
-    for step in reversed([step for step in changed if step not in fields]):
+    _change_fields(blocks, plan)
+    for sibling in plan.siblings.values():
+        _change_fields(_find_blocks(documents, sibling.plan), sibling.plan)
+    for step in reversed([step for step in plan.steps if step.is_changed and step.directive.words[0] in _ENTRIES]):
         _change_entry(documents, step, blocks["pool"])
 
 
@@ -65,7 +63,9 @@ def _find_blocks(documents: Json, plan: Plan) -> dict[Scope, Json]:
     return blocks
 
 
-def _change_fields(blocks: dict[Scope, Json], fields: list[Step], written: set[str]) -> None:
+def _change_fields(blocks: dict[Scope, Json], plan: Plan) -> None:
+    fields = [step for step in plan.steps if step.is_changed and step.directive.words[0] not in _ENTRIES]
+    written = {words[0] for step in plan.steps for words in step.result if words}
     if any(step.directive.scope == "inherited" for step in fields) and _has_other_routes(blocks["inherited"]):
         blocks["route"]["retry_policy"] = deepcopy(_enter(blocks["inherited"], "retry_policy"))  # it replaces the virtual host's
         blocks["inherited"] = blocks["route"]

@@ -34,7 +34,7 @@ _FILTERS = {
     "stateful_session": "not_modelled",
     "bandwidth_limit": "minor",
 }
-_ROUTES_COMPARED, _OTHERS_LISTED = 50, 100
+_OTHERS_LISTED = 100
 _RESOURCES = {"static_resources", "dynamic_resources"}
 _INHERITED = ("retry_policy", "hedge_policy", "rate_limits")
 _PROTOCOL_GROUPS = {
@@ -100,7 +100,7 @@ class Configuration:
             route = routes[position] if position is not None and position < len(routes) else min(routes, key=lambda route: route.kind)
             _add_route(selection, route)
             selection.findings += [*_unread_route(route), *self._unread_listener(route), *describe_requests(routes)]
-            _add_other_routes(selection, route, [other for other in routes if other is not route])
+            _add_other_routes(selection, route, routes)
         else:
             selection.findings.append(finding("route", "no_route"))
         selection.findings += self._file_rows
@@ -154,17 +154,20 @@ def _add_route(selection: Selection, route: Route) -> None:
         _add(selection, scope, words, line, _find_block(route, words[0]).path)
 
 
-def _add_other_routes(selection: Selection, route: Route, others: list[Route]) -> None:
-    """Those with the same settings become siblings. Each of them may name the host."""
-    own = [words for _, words, _ in _route_fields(route)]
-    for position, other in enumerate(others):
-        is_same = position < _ROUTES_COMPARED and [words for _, words, _ in _route_fields(other)] == own
+def _add_other_routes(selection: Selection, route: Route, routes: list[Route]) -> None:
+    """A side route with other settings has them on purpose, and one with weights also serves other clusters. Each may name the host."""
+    for other in routes:
+        selection.routes.append(Selection(selection.name))
+        _add_route(selection.routes[-1], other)
+    selection.position = next(position for position, other in enumerate(routes) if other is route)
+    own = [directive.words for directive in selection.routes[selection.position].directives]
+    for other, selected in zip(routes, selection.routes, strict=True):
+        is_same = [directive.words for directive in selected.directives] == own
+        selected.is_fixed = not is_same and (other.is_side or "weighted_clusters" in other.action.fields)
         reason = "same_route" if is_same else "side_route" if other.is_side else "other_route"
-        selection.findings.append(finding("route", reason, "", other.action.line, line=route.action.line))
-        if is_same:
-            selection.siblings.append(Selection(selection.name))
-            _add_route(selection.siblings[-1], other)
-    selection.host = find_check_host([route, *others])
+        if other is not route:
+            selection.findings.append(finding("route", reason, "", other.action.line, line=route.action.line))
+    selection.host = find_check_host([route, *routes])
     if selection.host:
         selection.findings.append(finding("Host", "names_host"))
 

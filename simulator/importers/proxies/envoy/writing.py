@@ -40,6 +40,9 @@ _BALANCE_FACTOR = "common_lb_config.consistent_hashing_lb_config.hash_balance_fa
 def write(plan: Plan, goal: Goal) -> bool:
     """Plan the changes. False if Envoy has nothing like the wanted strategy."""
     has_strategy = _strategy(plan, goal)
+    for sibling in plan.siblings.values():
+        if sibling.goal:
+            _write_route(sibling.plan, sibling.goal)
     for step, today, fate, addresses in plan.list_servers("endpoint", goal):
         step.change = partial(_endpoint_lines, today, fate, addresses)
     _plain_fields(plan, goal)
@@ -55,6 +58,15 @@ def write(plan: Plan, goal: Goal) -> bool:
     if any(step.is_changed and step.directive.scope in ("route", "inherited") for step in plan.steps):
         require_equal_routes(plan)
     return has_strategy
+
+
+def _write_route(plan: Plan, goal: Goal) -> None:
+    """For another route to the cluster. The cluster's own fields are those of the main route's plan."""
+    _strategy(plan, goal)
+    _plain_fields(plan, goal)
+    _retries(plan, goal)
+    _timeouts(plan, goal)
+    plan.steps = [step for step in plan.steps if step.directive.scope != "pool"]
 
 
 def _endpoint_lines(today: Server, fate: list[Server], addresses: list[str], words: Words) -> list[Words]:

@@ -2,7 +2,7 @@
 
 from simulator.importers.proxies.derivation import MAX_RETRIES, RETRY_CONDITIONS, Range, Reader, counts, either, failures, statuses
 from simulator.importers.proxies.haproxy.values import TIMES, enabled, signed
-from simulator.importers.proxies.haproxy.vocabulary import NO_L7_RETRY, guards_writes
+from simulator.importers.proxies.haproxy.vocabulary import NO_L7_RETRY
 from simulator.importers.proxies.redaction import UNREADABLE
 
 TURN_AROUND_MS = 1000
@@ -55,16 +55,14 @@ def _conditions(reader: Reader, is_http: bool) -> None:
     else:
         reader.note(retry_on, "sets" if set(conditions) <= {*MEANINGS, "none"} else "other_conditions", option=RETRY_CONDITIONS)
     rules = reader.all(NO_L7_RETRY) if is_http else []
-    is_guarded = any(guards_writes(rule.words) for rule in rules)
     for rule in rules:
-        reason = "sets" if guards_writes(rule.words) else "minor" if is_guarded else "partial_guard"
-        reader.note(rule, reason, option="retries.idempotent_only" if rule.words[2:] else "retries.retry_on")
+        reader.note(rule, "sets", option="retries.idempotent_only" if rule.words[2:] else "retries.retry_on")
     if any(not rule.words[2:] for rule in rules):
         conditions = ["conn-failure"] if "refused" in failures(conditions, MEANINGS) else []
     reader.set(
         {
             "retries.retry_on": failures(conditions, MEANINGS),
             "retries.statuses": statuses(conditions, MEANINGS),
-            "retries.idempotent_only": is_guarded,
+            "retries.idempotent_only": bool(rules),  # each covers POST; a log shows how many requests have the other methods
         }
     )

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 from itertools import count, groupby
+from math import inf
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import MAX_COUNT, Json, Server, retried
@@ -267,6 +268,8 @@ def _guard(plan: Plan, goal: Goal) -> None:
         return
     has_partial = any(found.reason == "partial_guard" for found in plan.findings)
     adds_repeats = bool(retried(wanted) - retried(today) - {"refused"})
+    if kept and retried(wanted) - {"refused"}:  # the methods that those rules leave out must not be repeated more often either
+        adds_repeats |= wanted.retries > today.retries or (wanted.try_timeout_ms or inf) < (today.try_timeout_ms or inf)
     if (wanted.idempotent_only and not (today.idempotent_only and kept)) or (adds_repeats and (wanted.idempotent_only or has_partial)):
         plan.add("pool", ["http-request", vocabulary.NO_L7_RETRY, "unless", "{", "method", *IDEMPOTENT, "}"])
 

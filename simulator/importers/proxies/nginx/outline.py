@@ -87,8 +87,8 @@ def find_position(directives: Sequence[Directive]) -> int | None:
 
 
 def drop_outline(directives: Sequence[Directive]) -> list[Directive]:
-    """The directives that set options. A selection has them ahead of the outline."""
-    return [directive for directive in directives if directive.scope != "outline"]
+    """The directives that set options. A selection has them ahead of the outline and the move."""
+    return [directive for directive in directives if directive.scope not in ("outline", "move")]
 
 
 def read_blocks(directives: Sequence[Directive]) -> Block:

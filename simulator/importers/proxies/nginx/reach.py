@@ -1,4 +1,4 @@
-"""Decides which settings a patch gives each route to the pool. The simulation has one route, but any of them may carry traffic."""
+"""Decides which settings a patch gives each route to the pool: it keeps its own choices, and otherwise follows the main route."""
 
 from collections.abc import Mapping
 from math import inf
@@ -16,6 +16,7 @@ from simulator.scenarios.mistake import Phrase
 Settings = Mapping[str, Value]
 
 _SPREAD = {CONDITIONS, TRIES, WITHIN, CONNECT}
+_RESPONSE_TIMEOUTS = {"*_read_timeout", "*_timeout"}
 _UNREAD = N_(
     "Retries, timeouts and failure limits are not changed, because an included file that was not read may have settings for these "
     "routes. Use the output of nginx -T."
@@ -26,7 +27,8 @@ _RELIED_ON = N_(
     "Let it retry like the others to allow them."
 )
 _NOT_RETRIED = N_("{place}: this route keeps its own retry settings, so it does not get all the retries that were simulated.")
-_ONE_ROUTE = N_("The response timeout and the rate limit change only in the simulated route. Other routes keep theirs.")
+_KEPT_TIMEOUT = N_("The response timeout stays as it is in routes that were not simulated or have their own settings.")
+_ONE_LIMIT = N_("The rate limit changes only in the main route, although the simulation applied it to all requests.")
 
 
 def reach_routes(plan: Plan, goal: Goal) -> None:
@@ -53,18 +55,44 @@ def reach_routes(plan: Plan, goal: Goal) -> None:
     others = [route for route in own if route is not simulated]
     for route in others:
         targets[route.position] |= _follow(route, targets[route.position], before, after, keys)
+    by_position = dict(enumerate(sorted(own)))
+    groups = [[by_position[position] for position in group if position in by_position] for group in plan.simulated]
+    for route in (route for group in groups for route in group if route is not simulated):
+        targets[route.position] |= _follow_timeout(route, defaults | route.settings, before, after)
     place_settings(plan, routes, targets)
+    _update_siblings(plan, by_position, targets)
+    # The simulation shows what happens to these.
+    shown = {route.position for group in groups for route in group if targets[route.position] == targets[group[0].position]}
     follows_load = any("least_conn" in words for words in written)
     relied_on = _find_relied_on(goal, before, after, is_lenient, follows_load)
-    for route in others:
+    for route in (route for route in others if route.position not in shown):
         missing = set(vocabulary.list_supported(route.module, _find_retried(after))) - _find_retried(targets[route.position])
         place = place_of(directives[route.position].file, directives[route.position].line)
         if missing & relied_on:
             plan.withheld = Phrase(_RELIED_ON, place=place)
         elif missing - _find_retried(before):
             plan.notes.append(Phrase(_NOT_RETRIED, place=place))
-    if others and changes.keys() & {"*_read_timeout", "*_timeout", "limit_req"}:
-        plan.notes.append(Phrase(_ONE_ROUTE))
+    if any(targets[route.position][key] != after[key] for route in others for key in _RESPONSE_TIMEOUTS & planned.keys()):
+        plan.notes.append(Phrase(_KEPT_TIMEOUT))
+    if others and "limit_req" in changes:
+        plan.notes.append(Phrase(_ONE_LIMIT))
+
+
+def _update_siblings(plan: Plan, routes: Mapping[int, Pass], targets: Mapping[int, Settings]) -> None:
+    """Their directives are what is read back. The edits come from the outline."""
+    defaults = outline.DEFAULTS
+    for position in plan.siblings.keys() & routes.keys():
+        route = routes[position]
+        for key, value in targets[route.position].items():
+            if value != route.settings.get(key, defaults[key]):
+                plan.siblings[position].plan.set("route", route.module + key.removeprefix("*"), *value)
+
+
+def _follow_timeout(route: Pass, old: Settings, before: Settings, after: Settings) -> dict[str, Value]:
+    """The new response timeout of a simulated route. With other retry conditions, a shorter one could repeat more requests."""
+    if route.role == outline.SHARED or set(old[CONDITIONS]) != set(before[CONDITIONS]):
+        return {}
+    return {key: after[key] for key in _RESPONSE_TIMEOUTS if after[key] != before[key] and _measure(old[key]) == _measure(before[key])}
 
 
 def _ejects_less(goal: Goal) -> bool:

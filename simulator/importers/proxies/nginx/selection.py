@@ -2,7 +2,7 @@
 
 import re
 import zlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from math import inf
 from pathlib import Path
 
@@ -12,6 +12,7 @@ from simulator.importers.proxies.nginx import vocabulary
 from simulator.importers.proxies.nginx.doubts import find_long_lived, may_be_upstream
 from simulator.importers.proxies.nginx.includes import Includes
 from simulator.importers.proxies.nginx.locations import Locations, Route
+from simulator.importers.proxies.nginx.moving import Line, Mover
 from simulator.importers.proxies.nginx.outline import draw_outline
 from simulator.importers.proxies.nginx.routing import Routing
 from simulator.importers.proxies.nginx.syntax import Node
@@ -37,6 +38,7 @@ class Configuration:
         self._includes = Includes(text, include_root, files)
         self._top = self._includes.tree()
         self._locations = Locations(self._top)
+        self._mover = Mover(self._top)
         self._upstreams: dict[str, Route] = {}
         self._zones: dict[tuple[str, str], Node] = {}
         self._routes: dict[str, list[Route]] = {}
@@ -112,8 +114,10 @@ class Configuration:
             selection.findings.append(finding(f"{node.name} {OMITTED}", "unknown_target", node.label, node.line))
         if route:
             self._add_pass(selection, route, routes)
-            self._add_outline(selection, route, routes)
+            self._add_routes(selection, route, routes)
         self._add_doubts(selection, context, routes)
+        if not upstream and not may_be_upstream(name, context, self._top):
+            _add_move(selection, self._mover.list_lines(routes))
         for other, (node, _) in ({target: found[0] for target, found in self._routes.items()} | self._upstreams).items():
             if other != name and not (upstream and "$" in other):
                 selection.findings.append(finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line))
@@ -152,10 +156,26 @@ class Configuration:
         is_conditional = bool(route.blocks) and route.blocks[-1] is not route.owner
         return not self._is_certain(route), self._locations.classify(route), is_conditional
 
-    def _add_outline(self, selection: Selection, route: Route, routes: list[Route]) -> None:
+    def _add_routes(self, selection: Selection, route: Route, routes: list[Route]) -> None:
         shared = {id(other.owner) for name, found in self._routes.items() if name != selection.name for other in found}
         for node, words in draw_outline(self._top, routes, route, shared, MAX_DIRECTIVES - len(selection.directives)):
             _add(selection, "outline", node, words)
+        selection.position = next(position for position, other in enumerate(routes) if other is route)
+        selection.routes = [self._select_route(other, id(other.owner) in shared) for other in routes]
+
+    def _select_route(self, route: Route, is_shared: bool) -> Selection:
+        """Only the innermost directive of each name."""
+        selection = Selection("", is_fixed=is_shared)
+        if stream := _stream_block(route):
+            _add(selection, "inherited", stream, ["stream"])
+        elif route.owner:
+            _add(selection, "route", route.owner, ["location", OMITTED])
+        for node in {node.name: node for node, _ in self._settings(route, route.node.name.removesuffix("_pass"))}.values():
+            _add(selection, "inherited", node)
+            if node.name in ("limit_req", "limit_conn"):
+                self._add_zone(selection, node)
+        _add(selection, "route", route.node, [route.node.name, OMITTED])
+        return selection
 
     def _add_doubts(self, selection: Selection, context: Route, routes: list[Route]) -> None:
         """context: the simulated route, or the upstream block if it has none."""
@@ -363,6 +383,11 @@ def _add_direct(selection: Selection, node: Node, url: str) -> None:
     port = 443 if re.match("(?:https|grpcs)://", url) else 80
     _add_address(selection, node, selection.name, port)
     selection.add("pool", ["server", ADDRESS], (node.label, node.line), Original(["server", selection.logged_as[0]], "", node.path))
+
+
+def _add_move(selection: Selection, lines: Sequence[Line]) -> None:
+    for node, stored, written in lines if len(selection.directives) + len(lines) <= MAX_DIRECTIVES else ():
+        selection.add("move", stored, (node.label, node.line), Original(written, node.text, node.path))
 
 
 def _with_port(address: str, default_port: int) -> str:

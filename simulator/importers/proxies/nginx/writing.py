@@ -7,6 +7,7 @@ from math import inf, isclose
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import MAX_RETRIES, Json, Server, retried
 from simulator.importers.proxies.nginx import outline, vocabulary
+from simulator.importers.proxies.nginx.moving import NEW_UPSTREAM, list_move_edits, plan_move
 from simulator.importers.proxies.nginx.options import FAIL_TIMEOUT_MS, MAX_FAILS, MEANINGS
 from simulator.importers.proxies.nginx.placement import list_changed_blocks
 from simulator.importers.proxies.nginx.reach import reach_routes
@@ -17,7 +18,7 @@ from simulator.importers.proxies.withholding import refuse
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Scope
 
-NEW_UPSTREAM, NEW_ZONE = "backend_pool", "backend_rate"
+NEW_ZONE = "backend_rate"
 _HEADERS = ("upstream", "location", "server_block", "events", "stream")
 _NO_UPSTREAM = N_(
     "More servers and changes to the upstream are left out, because the route passes to an address. "
@@ -64,7 +65,7 @@ def write(plan: Plan, goal: Goal) -> bool:
         _keep_own_retries(plan)
     else:
         _workers(plan, goal)
-    _require_upstream(plan)
+    _require_upstream(plan, goal)
     return has_strategy
 
 
@@ -83,8 +84,9 @@ def edits(plan: Plan) -> list[Edit]:
     def header(scope: Scope) -> Step | None:
         return None if scope == "process" else plan.header(scope, "upstream", "location", "server_block")
 
-    blocks = list(list_changed_blocks(plan))
-    steps = [step for step in plan.steps if step.directive.scope != "outline"]
+    blocks, move = list(list_changed_blocks(plan)), list_move_edits(plan)
+    elsewhere = ("outline", "move", "pool") if move else ("outline", "move")
+    steps = [step for step in plan.steps if step.directive.scope not in elsewhere]
     found = list(
         line_edits([step for step in steps if not (blocks and vocabulary.key(step.directive.words) in outline.DEFAULTS)], _text, header)
     )
@@ -95,7 +97,7 @@ def edits(plan: Plan) -> list[Edit]:
             if place not in seen or not edit.file:  # several blocks may include the same file
                 found.append(edit._replace(block=_name_block(opening)))
             seen.add(place)
-    return found
+    return [*found, *move]
 
 
 def _name_block(header: Step | None) -> str:
@@ -106,9 +108,11 @@ def _name_block(header: Step | None) -> str:
     return f"{header.original.text}  # {file}:{line}" if file else f"{header.original.text}  # line {line}"
 
 
-def _require_upstream(plan: Plan) -> None:
-    """A new upstream block would change the Host header, the TLS name and redirects."""
-    if not plan.header("pool", "upstream") and any(step.is_changed for step in plan.steps if step.directive.scope == "pool"):
+def _require_upstream(plan: Plan, goal: Goal) -> None:
+    """An address needs a block for the pool's settings, and also for new servers while those are comments."""
+    grows = sum(group.count for group in goal.wanted.servers) > len(goal.servers)
+    is_needed = grows or any(step.is_changed for step in plan.steps if step.directive.scope == "pool")
+    if is_needed and not plan.header("pool", "upstream") and not plan_move(plan):
         refuse(plan, _NO_UPSTREAM)
 
 

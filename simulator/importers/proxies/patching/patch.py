@@ -13,22 +13,21 @@ from simulator.engine.words import N_
 from simulator.importers.diagram.common import shortened
 from simulator.importers.proxies.included_files import UPLOAD
 from simulator.importers.proxies.joined_files import rejoin_files, split_files
-from simulator.importers.proxies.nginx.outline import find_position, list_settings
 from simulator.importers.proxies.patching import lines
 from simulator.importers.proxies.patching.envoy_files import edit_files
 from simulator.importers.proxies.patching.hunks import write_diff
 from simulator.importers.proxies.patching.new_servers import LEFT_OUT, activate_servers, mark_servers, show_servers
 from simulator.importers.proxies.patching.quoting import FileDiff, list_private_words
 from simulator.importers.proxies.patching.record import check_origin
+from simulator.importers.proxies.patching.rereading import UNVERIFIED, Reread, has_planned_routes, reread_pool
 from simulator.importers.proxies.patching.text import Files, Source, make_relative
 from simulator.importers.proxies.patching.unsharing import list_copies
 from simulator.importers.proxies.plan import Plan
-from simulator.importers.proxies.pools import select, survey_pools
+from simulator.importers.proxies.pools import survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.read_back import import_again, origin_of, plan_patch
-from simulator.importers.proxies.returning_clients import count_clients
 from simulator.importers.proxies.scenario import config_of
-from simulator.importers.proxies.selection import Original, Selection
+from simulator.importers.proxies.selection import Original
 from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -36,7 +35,6 @@ from simulator.scenarios.proxy_origin import ProductKey
 from simulator.systems.load_balancer.config import Config
 
 _ONLY_SERVERS = N_("This fix only adds servers, and they cannot be written as comments in this file. Make the listed changes by hand.")
-_UNVERIFIED = N_("distviz cannot patch this file so that it gives exactly the simulated setup. Make the listed changes by hand.")
 _SHARED = N_(
     "A patch would also change {name}, which shares these settings and was not simulated. "
     "Give the upstream its own copy of them, or make the listed changes by hand."
@@ -107,7 +105,7 @@ class Patcher:
         self._files = patched or (_split_dump(setup.files[MAIN]) if is_dump else setup.files)
         self._old = self._parse(self._files)
         if patched:
-            self._setup = replace(setup, configuration=self._old, selection=self._select(self._old, setup.upstream), files=patched)
+            self._setup = replace(setup, configuration=self._old, selection=reread_pool(setup, self._old).selection, files=patched)
         stored_edits = PRODUCTS[setup.product].edits(plan_patch(document, wanted)[0])
         public = [setup.selection.host, *(edit.add for edit in stored_edits)]  # a new health check sends the site's name
         self._private = list_private_words(self._files.values(), " ".join(public))
@@ -131,7 +129,7 @@ class Patcher:
         """One diff for `files`, which several patches have changed. Its lines may move, which must not change any pool."""
         written = self._write_diffs(files, notes, is_whole=False)
         if written.files != files and self._derive_all(written.files) != self._derive_all(files):
-            raise Mistake("file", _UNVERIFIED)
+            raise Mistake("file", UNVERIFIED)
         return written
 
     def _derive_all(self, files: Files) -> dict[str, object]:
@@ -160,7 +158,7 @@ class Patcher:
         for files in islice(list_copies(self._setup.product, plan, self._files), _COPIES_TRIED):
             with suppress(Mistake):
                 copied = self._parse(files)
-                setup = ProxySetup(self._setup.product, copied, self._select(copied, self._setup.upstream), files)
+                setup = ProxySetup(self._setup.product, copied, reread_pool(self._setup, copied).selection, files)
                 after = self._edit_files(setup, files)
                 if self._find_harmed(after) is None:
                     yield _Version(setup, files, after)
@@ -181,7 +179,7 @@ class Patcher:
         shown = {path: show_servers(after[path]) for path in files}
         self._parse(shown)
         if is_whole:
-            self._verify({path: activate_servers(content) for path, content in after.items()})
+            self._verify(self._reread({path: activate_servers(content) for path, content in after.items()})[1])
         names, places = self._name_files(changed)
         diff = b"".join(diffs[path].write(name, self._private) for path, name in zip(changed, names, strict=True))
         return Written(diff, [*notes, *places], shown)
@@ -197,29 +195,28 @@ class Patcher:
     def _parse(self, files: Files) -> Configuration:
         return parse_files(dict(files) if MAIN in files else {MAIN: _join_dump(files)}, self._setup.include_root)[1]
 
-    def _select(self, configuration: Configuration, name: str) -> Selection:
-        """With the simulated route."""
-        return select(configuration, name, find_position(self._setup.selection.directives))
-
     def _find_harmed(self, files: Files) -> str | None:
-        """What the changes reach although they should not. Routes that need different settings may include the same file."""
-        planned = list_settings(plan_patch(self._document, self._wanted, self._setup)[0].directives())
-        if planned and planned != list_settings(self._select(self._parse(files), self._setup.upstream).directives):
+        """What the changes reach although they should not."""
+        plan, _goal = plan_patch(self._document, self._wanted, self._setup)
+        new, reread = self._reread(files)
+        if not has_planned_routes(self._setup.product, plan, reread):
             return Phrase(N_("another route"))
-        return self._find_changed_other(self._verify(files))
+        self._verify(reread)
+        return self._find_changed_other(new)
 
-    def _verify(self, files: Files) -> Configuration:
-        """The patched configuration. Raises Mistake unless it gives the wanted options."""
-        clients = count_clients(origin_of(self._document), self._wanted)
+    def _reread(self, files: Files) -> tuple[Configuration, Reread]:
         with suppress(Mistake):
-            new, known = self._parse(files), self._old.names()
-            renamed = [name for name in new.names() if name not in known]  # some upstreams are named after their addresses
-            for name in (*renamed, self._setup.upstream):
-                with suppress(Mistake):
-                    derived = ProxySetup(self._setup.product, new, self._select(new, name)).derive(clients)
-                    if import_again(self._document, self._wanted, derived) == self._wanted:
-                        return new
-        raise Mistake("file", _UNVERIFIED)
+            new = self._parse(files)
+            return new, reread_pool(self._setup, new)
+        raise Mistake("file", UNVERIFIED)
+
+    def _verify(self, reread: Reread) -> None:
+        """Raises Mistake unless the pool and each of its simulated routes have the wanted options."""
+        routes = [reread.routes.get(route.positions[0], ()) for route in origin_of(self._document).routes[1:]]
+        with suppress(Mistake):
+            if import_again(self._document, self._wanted, reread.selection.directives, routes) == self._wanted:
+                return
+        raise Mistake("file", UNVERIFIED)
 
     def _find_changed_other(self, new: Configuration) -> str | None:
         own = _list_common(self._setup)

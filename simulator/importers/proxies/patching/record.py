@@ -17,12 +17,13 @@ from simulator.importers.proxies.redaction import OMITTED
 from simulator.importers.proxies.report import condensed
 from simulator.importers.proxies.responsibility import TRAFFIC
 from simulator.importers.proxies.returning_clients import count_clients
+from simulator.importers.proxies.route_settings import RouteReader
 from simulator.importers.proxies.scenario import config_of
 from simulator.importers.proxies.selection import Words
 from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, ProductKey, ProxyOrigin, Scope
+from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, ProductKey, ProxyOrigin, Scope, StoredRoute
 
 PATCHED = "patched"
 _OTHER_FILE = N_(
@@ -67,6 +68,8 @@ def record_patch(document: ScenarioDocument, config: Mapping[str, object]) -> Pr
         strategy=after.strategy,
         guesses=origin.guesses,
         directives=directives,
+        routes=[*origin.routes[:1], *(_record_route(origin.product, route, plan) for route in origin.routes[1:])],
+        names=origin.names,
         report=_update_report(origin.report, before, after),
         options={name: value for name, value in wanted.model_dump(mode="json").items() if name not in TRAFFIC},
     )
@@ -79,10 +82,11 @@ def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
     """
     if origin.product != setup.product:
         raise Mistake("file", _OTHER_FILE)
+    _check_routes(origin, setup)
     has_outline = find_position(origin.directives) is not None  # earlier releases stored none
     both = origin.directives, setup.selection.directives if has_outline else drop_outline(setup.selection.directives)
     if not origin.reports(PATCHED):
-        stored, read = ([(each.scope, each.words) for each in directives] for directives in both)
+        stored, read = ([(each.scope, each.words) for each in directives if each.scope != "move"] for directives in both)
         if stored != read:
             raise Mistake("file", _OTHER_FILE)
         return
@@ -91,6 +95,25 @@ def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
         raise Mistake("file", _WITHOUT_SERVERS)
     if (recorded.options, recorded.servers, recorded.routes) != (actual.options, actual.servers, actual.routes):
         raise Mistake("file", _NOT_PATCHED)
+
+
+def _record_route(product: ProductKey, route: StoredRoute, plan: Plan) -> StoredRoute:
+    own = plan.siblings[route.positions[0]].plan
+    if product == "caddy":
+        _add_blocks(product, own)
+    return route.model_copy(update={"directives": list(_list_directives(own))}) if own.steps else route
+
+
+def _check_routes(origin: ProxyOrigin, setup: ProxySetup) -> None:
+    """Raise Mistake unless the file has each simulated route, with the same timeouts and retries."""
+    selection = setup.selection
+    if not (origin.routes and selection.routes):
+        return
+    stored, actual = (RouteReader(origin.product, directives) for directives in (origin.directives, selection.directives))
+    for route in origin.routes[1:]:
+        found = selection.routes[route.positions[0] :][:1]
+        if not found or actual.read(found[0].directives).route != stored.read(route.directives).route:
+            raise Mistake("file", _NOT_PATCHED if origin.reports(PATCHED) else _OTHER_FILE)
 
 
 def _list_directives(plan: Plan) -> Iterator[Directive]:

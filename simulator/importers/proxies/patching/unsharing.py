@@ -83,7 +83,7 @@ def _copy_definitions(plan: Plan, files: Files) -> Iterator[Files]:
             if definition := named(section.at(kind), name):
                 new = plan.choose_name(f"{name}-copy")
                 splices += _repeat(source.text, definition.line, definition.source, name, new)
-                for user in (reference, *(step for sibling in plan.siblings for step in sibling.find(key))):
+                for user in (reference, *(step for sibling in plan.siblings.values() for step in sibling.plan.find(key))):
                     splices += _rename(source.text, user, name, new)
     yield {MAIN: source.apply(splices)}
 

@@ -113,8 +113,11 @@ def _references(plan: Plan, existing: dict[str, Step], syntax: "_Syntax") -> Ite
         plan.is_incomplete = True
     new = [plan.choose_name(NEW_MIDDLEWARES[owner]) for owner in owners if owner in NEW_MIDDLEWARES]
     gone = [step.original.words[-1] for kind in NEW_MIDDLEWARES if (step := existing.get(kind)) and not step.result]
-    for router in (existing, *({step.directive.words[0]: step for step in sibling.steps} for sibling in plan.siblings)):
-        yield from _list_middlewares(plan, router, syntax, new, gone)
+    yield from _list_middlewares(plan, existing, syntax, new, gone)
+    but_retry = [name for name in new if not name.startswith(NEW_MIDDLEWARES["retry"])]
+    for sibling in plan.siblings.values() if plan.file_text else ():
+        router = {step.directive.words[0]: step for step in sibling.plan.steps if not step.is_added}
+        yield from _list_middlewares(plan, router, syntax, but_retry if sibling.is_fixed else new, gone)
 
 
 def _list_middlewares(plan: Plan, existing: dict[str, Step], syntax: "_Syntax", new: list[str], gone: list[str]) -> Iterator[Edit]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from functools import partial
-from itertools import islice, product
+from itertools import islice
 from pathlib import Path
 
 from simulator.engine.words import N_
@@ -24,7 +24,7 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Scope
 
 _SECTIONS = ("routers", "services", "middlewares", "serverstransports")
-_ROUTERS_COMPARED, _OTHERS_LISTED = 50, 20
+_OTHERS_LISTED = 20
 _STATIC = "tls udp global api log accesslog metrics ping tracing providers certificatesresolvers experimental core entrypoints"
 
 
@@ -82,7 +82,8 @@ class Configuration:
         selector = _Selector(section, Selection(name, findings=resolution.findings))
         selector.add("process", [protocol, self._format], section)
         selector.add_balancers(resolution.leaves)
-        routers, middlewares = selector.add_routers(self._list_routers(name, position), resolution.middlewares)
+        by_position = [router.value for router in self._routing.routers.get(name, [])]
+        routers, middlewares = selector.add_routers(self._list_routers(name, position), by_position, resolution.middlewares)
         if protocol == "tcp":
             selector.note("tcp", "upgrades", service)
         for leaf in resolution.leaves[:1] if protocol == "http" else ():
@@ -194,8 +195,11 @@ class _Selector:
                 own += [f"{name}={value.raw}"] * bool(value.raw)
         self.add("pool", words, server, own)
 
-    def add_routers(self, routers: list[Value], own_lists: list[Value]) -> tuple[list[Value], list[Middleware]]:
-        """The first is simulated. Returns those that pass requests to the service, and the middlewares on their way."""
+    def add_routers(self, routers: list[Value], by_position: list[Value], own_lists: list[Value]) -> tuple[list[Value], list[Middleware]]:
+        """The first is the main one. Returns those that pass requests to the service, and the middlewares on their way.
+
+        by_position: those that are routes of this pool. The others reach it through a service that it is part of.
+        """
         main, others = next(iter(routers), None), routers[1:]
         if main is None:
             self.selection.findings.append(finding("routers", "no_router"))
@@ -209,12 +213,16 @@ class _Selector:
         kinds: set[str] = set()
         for name, kind, value in middlewares:
             self._add_middleware(name, kind, value, kinds)
-        others = [router for router in others if not redirects_to_https(self._section, router)]
-        for router in others[:_ROUTERS_COMPARED]:
-            middlewares += self._add_sibling(router, of_main)
-        for router, kind in product(others[_ROUTERS_COMPARED:][:1], vocabulary.SIMULATED_MIDDLEWARES):
-            self.note(kind, "other_middleware", router)
-        return [main, *others] if main else [], middlewares
+        passing = [router for router in routers if router is main or not redirects_to_https(self._section, router)]
+        listed = list({id(router): router for router in (*by_position, *passing)}.values())
+        of_service = middlewares[len(of_main) :]
+        for position, router in enumerate(listed):
+            own = self._add_route(router, router is main, of_main, of_service)
+            if router is main:
+                self.selection.position = position
+            else:
+                middlewares += own
+        return passing, middlewares
 
     def _add_router(self, router: Value) -> None:
         self.add("route", ["router"], router)
@@ -231,17 +239,21 @@ class _Selector:
         if redirects_to_https(self._section, main):
             self.note(f"routers {OMITTED}", "only_redirects", main)
 
-    def _add_sibling(self, router: Value, of_main: list[Middleware]) -> list[Middleware]:
+    def _add_route(self, router: Value, is_main: bool, of_main: list[Middleware], of_service: list[Middleware]) -> list[Middleware]:
         """Returns its middlewares. One that is not in the file may be of any kind."""
-        sibling = _Selector(self._section, Selection(self.selection.name))
-        sibling._add_router(router)
-        middlewares = list(sibling._middlewares(router.at("middlewares"), 0))
-        self.selection.siblings.append(sibling.selection)
-        is_unread = any(found.reason == "defined_elsewhere" for found in sibling.selection.findings)
-        for kind in vocabulary.SIMULATED_MIDDLEWARES:
+        route = _Selector(self._section, Selection(self.selection.name))
+        route._add_router(router)
+        middlewares = list(route._middlewares(router.at("middlewares"), 0))
+        kinds: set[str] = set()
+        for name, kind, value in (*middlewares, *of_service):
+            route._add_middleware(name, kind, value, kinds)
+        self.selection.routes.append(route.selection)
+        is_unread = any(found.reason == "defined_elsewhere" for found in route.selection.findings)
+        for kind in vocabulary.SIMULATED_MIDDLEWARES if not is_main else ():
             own, simulated = ([id(value) for _, other, value in each if other == kind] for each in (middlewares, of_main))
             if is_unread or own != simulated:
                 self.note(kind, "other_middleware", router)
+                route.selection.is_fixed |= kind == "retry"
         return middlewares
 
     def _middlewares(self, listed: Value, depth: int) -> Iterator[Middleware]:

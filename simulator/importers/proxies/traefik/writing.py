@@ -63,6 +63,9 @@ def write(plan: Plan, goal: Goal) -> bool:
     if is_http:
         _retries(plan, goal)
         _limits(plan, goal)
+        for sibling in plan.siblings.values():
+            if not sibling.is_fixed:  # it has the same retry middleware, or gets the new one too
+                _retries(sibling.plan, goal)
     require_definitions(plan, "defined_elsewhere")
     _check_reach(plan)
     return has_strategy
