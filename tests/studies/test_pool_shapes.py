@@ -1,0 +1,130 @@
+"""A pool with one server, or for TCP, gets the tests, rows and remedies that suit it."""
+
+import pytest
+
+from simulator.engine.clock import S
+from simulator.importers.proxies.report import warnings_of
+from simulator.scenarios.document import with_config
+from simulator.studies.fix.balancer import shapes
+from simulator.studies.fix.balancer.checks import OF_HTTP
+from simulator.studies.stress.balancer.faults import Window, list_actions
+from simulator.studies.stress.balancer.shape import has_one_server, is_single_point_of_failure, is_tcp
+from tests.studies.fix_searches import find, set_up
+from tests.studies.pool_shapes import ONE_SERVER, TCP, import_text, write_one_server
+from tests.studies.stress_tables import compute, plan_details, pool
+
+
+def list_settings(document):
+    """The keys on the menu that add no servers, the keys of the tests, and the templates of what is withheld."""
+    setup = set_up(document)[1]
+    settings = {item["key"] for item in setup["menu"] if not item["added"]}
+    return settings, {test["key"] for test in setup["tests"]}, {sentence["template"] for sentence in setup["details"]["withheld"]}
+
+
+@pytest.mark.parametrize("product", ONE_SERVER)
+@pytest.mark.parametrize(("server", "is_known"), [("192.0.2.1:80", True), ("localhost:80", True), ("shop.default.svc:80", False)])
+def test_a_host_name_is_no_evidence_of_one_server(product, server, is_known):
+    document = import_text(write_one_server(product, server))
+    assert has_one_server(document) and not is_tcp(document)
+    assert is_single_point_of_failure(document) == is_known
+
+
+@pytest.mark.parametrize(
+    ("servers", "options", "expected"),
+    [
+        ([{"count": 1}, {"count": 1, "disabled": True}], {}, True),
+        ([{"count": 1}, {"count": 1, "backup": True}], {}, False),
+        ([{"count": 1}], {"scaling": {"maximum": 3}}, False),
+        ([{"count": 1}], {"fields": {"actions": [{"at_ns": S, "kind": "add_server"}]}}, False),
+    ],
+)
+def test_any_server_that_can_get_requests_is_a_second_one(servers, options, expected):
+    assert is_single_point_of_failure(pool(5, servers, **options)) == expected
+
+
+def test_one_server_has_one_row():
+    details = plan_details(import_text(write_one_server("caddy")), all_strategies=True)
+    assert [row["key"] for row in details["rows"]] == ["own"] and not details["folded"]
+
+
+@pytest.mark.parametrize(("fault_s", "restarts"), [(30, 1), (300, 10)])
+@pytest.mark.parametrize(("drain", "stop"), [(0, "crash"), (1, "drain")])
+def test_the_only_server_is_down_for_a_tenth_of_a_deploy(fault_s, restarts, drain, stop):
+    actions = list_actions("deploy", {"drain": drain, "restart_s": 3}, pool(5, 1).options, (), Window(0, fault_s * S))
+    stops, starts = ([action.at_ns for action in actions if action.kind == kind] for kind in (stop, "restart"))
+    assert [start - at_ns for at_ns, start in zip(stops, starts, strict=True)] == [3 * S] * restarts
+
+
+@pytest.mark.slow
+def test_a_request_that_waits_for_a_restart_is_not_late():
+    plain = write_one_server("caddy")
+    waiting = plain.replace("192.0.2.1:80", "192.0.2.1:80 {\n\t\tlb_try_duration 5s\n\t}")
+    before, after = (compute(import_text(text), "deploy", "crash") for text in (plain, waiting))
+    assert before.share("own", "deploy") == pytest.approx(0.05, abs=0.02)
+    assert after.share("own", "deploy") == 0 and after.share("own", "crash") > 0.4
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("product", ["caddy", "haproxy"])
+def test_the_fix_for_one_server_bridges_a_restart_and_adds_nothing_else(product):
+    result = find(import_text(write_one_server(product))).result
+    (fix,) = result.fixes
+    assert "bridge_restart" in (keys := {change.key for change in fix.changes}) and keys <= {"bridge_restart", "connect_timeout"}
+    assert result.rows[1].passed == result.rows[0].passed + 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("product", ["traefik", "envoy"])
+def test_attempts_that_add_up_at_an_unreachable_server_are_only_the_alternative(product):
+    result = find(import_text(write_one_server(product))).result
+    assert not result.fixes and [change.key for change in result.alternative.changes] == ["bridge_restart"]
+
+
+@pytest.mark.slow
+def test_nginx_has_nothing_that_bridges_a_restart():
+    result = find(import_text(write_one_server("nginx"))).result
+    assert not result.fixes and not result.alternative
+    assert shapes.NO_WAITING in [sentence.template for sentence in result.withheld]
+
+
+@pytest.mark.slow
+def test_one_server_that_cannot_take_the_usual_load_still_gets_more():
+    result = find(import_text(write_one_server("caddy"), pool(22, 1)), "none", fault_s=30).result
+    assert result.best == "servers" and result.is_solved
+
+
+@pytest.mark.slow
+def test_retries_of_responses_are_not_multiplied_to_bridge_a_restart():
+    assert "bridge_restart" in list_settings(import_text(write_one_server("haproxy")))[0]
+    assert "bridge_restart" not in list_settings(import_text(write_one_server("haproxy") + "  retry-on conn-failure 500\n"))[0]
+
+
+@pytest.mark.parametrize("product", TCP)
+def test_a_tcp_pool_gets_a_warning_and_http_errors_only_on_request(product):
+    document = import_text(TCP[product])
+    assert is_tcp(document) and any("TCP" in warning for warning in warnings_of(document))
+    assert "errors" not in [test["key"] for test in plan_details(document)["tests"]]
+    assert [test["key"] for test in plan_details(document, tests=["errors"])["tests"]] == ["errors"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("product", TCP)
+def test_a_tcp_pool_gets_no_http_check_or_remedy(product):
+    settings, tests, _withheld = list_settings(with_config(import_text(TCP[product]), {"health": {"path": "/ready"}}))
+    assert settings <= {"least_connections", "connect_timeout", "one_retry", "two_retries", "retry_elsewhere"}
+    assert "crash" in tests and tests.isdisjoint({"errors", *OF_HTTP})
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("lines", ["balance first", "balance source", "option httpchk GET /primary\n  default-server check"])
+def test_connections_to_a_primary_are_not_moved(lines):
+    assert {"least_connections", "retry_elsewhere"} <= list_settings(import_text(TCP["haproxy"]))[0]
+    settings, _tests, withheld = list_settings(import_text(TCP["haproxy"].replace("balance roundrobin", lines)))
+    assert settings == {"connect_timeout"} and shapes.PRIMARY in withheld
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("product", "is_offered"), [("envoy", True), ("caddy", False)])
+def test_only_a_proxys_own_total_timeout_is_raised(product, is_offered):
+    slow = pool(0.01, 1, service={"law": "deterministic", "mean_ms": 20_000}, **({} if is_offered else {"timeout_ms": 15_000}))
+    assert ("total_timeout" in list_settings(import_text(write_one_server(product), slow))[0]) == is_offered
