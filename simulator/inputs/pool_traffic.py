@@ -1,7 +1,6 @@
 """Matches the pools of a proxy configuration with the recordings that they replay."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import NamedTuple
 
 from simulator.engine.words import N_
@@ -9,6 +8,7 @@ from simulator.importers.diagram.common import name_list
 from simulator.importers.logs import SplitLog
 from simulator.importers.proxies import ProxySetup
 from simulator.importers.proxies.log_routing import drop_side_routes, read_endpoint
+from simulator.importers.proxies.logged_routes import drop_routes
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import list_pools, name_pool
@@ -49,11 +49,6 @@ def order_pools(
     replayed = recording or next((recordings[key] for key in (base.recordings() if base else ()) if key in recordings), None)
     first = _find_pool(pools, replayed, imported) if replayed and len(pools) > 1 else pools[0]
     return [PoolTraffic(first, recording), *(PoolTraffic(pool) for pool in pools if pool is not first)]
-
-
-def drop_routes(log: Recording) -> Recording:
-    """For a configuration with other routes than those that the log was split by."""
-    return replace(log, kind=None, kinds=())
 
 
 def _find_pool(pools: list[ProxySetup], log: Recording, imported: str | None) -> ProxySetup:

@@ -108,8 +108,7 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | logs.S
     rest = base.document.pools if base else None
     if rest is None:
         return inputs
-    states_traffic = options.rate or options.service_time or (options.workers and not log)
-    if not (options.pairs or options.servers or options.objective or options.preset or states_traffic):
+    if not (options.pairs or options.servers or options.objective or options.preset):
         return replace(inputs, document=inputs.document.model_copy(update={"pools": rest}))
     return _join([inputs, *(_combine_pool(options, Inputs(read_pool(pool)), None, None) for pool in rest.others)], rest)
 
@@ -143,11 +142,12 @@ def _combine_pool(options: Options, base: Inputs | None, log: logs.Recording | N
     if options.preset:
         document = _with_preset(document or parse({"format": FORMAT, "system": LOAD_BALANCER}), options.preset)
     if setup:
-        from simulator.importers.proxies import apply
+        from simulator.importers.proxies import apply, check_routes
 
         if document and document.system == LOAD_BALANCER:  # how the file is read depends on the number of clients
             document = overridden(document, [pair for pair in options.pairs if re.match(r"(?:config\.)?sources[.=]", pair)])
         replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
+        replayed = [check_routes(stored, document.proxy, setup) for stored in replayed] if document and not log else replayed
         document = parse(dict(apply(setup, document.document() if document else None, next(iter(replayed), None))))
     if document is None:
         raise InputError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")

@@ -68,7 +68,7 @@ class Log:
 
     def read_for(self, config: ProxyConfig | None) -> "Recording | SplitLog":
         """The requests for a configuration. A log that was read without one is read again if there are pools to tell apart."""
-        from simulator.inputs.pool_traffic import drop_routes
+        from simulator.importers.proxies.logged_routes import drop_routes
 
         if self.split is None:
             if config and len(config.setup.list_pools()) > 1 and self.source and self.source.recording:

@@ -15,6 +15,7 @@ A ProxySetup holds the user's own lines and addresses, so only its redacted `ori
 
 from simulator.importers.proxies.changes import lines_to_change
 from simulator.importers.proxies.folders import read_folder, unpack_uploads
+from simulator.importers.proxies.logged_routes import check_routes
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.report import Report, report_of, report_text, warnings_of
 from simulator.importers.proxies.scenario import apply
@@ -28,6 +29,7 @@ __all__ = [
     "ProxySetup",
     "Report",
     "apply",
+    "check_routes",
     "lines_to_change",
     "parse_files",
     "product_of",

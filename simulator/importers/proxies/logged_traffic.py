@@ -2,6 +2,9 @@
 
 from collections.abc import Collection, Sequence
 
+import numpy as np
+from numpy.typing import NDArray
+
 from simulator.engine.clock import MS
 from simulator.importers.proxies.caddy import retry_match
 from simulator.importers.proxies.envoy.failures import METHODS as ENVOY_METHODS
@@ -11,24 +14,58 @@ from simulator.scenarios.proxy_origin import Directive, ProductKey, ProxyOrigin
 from simulator.scenarios.recordings.methods import IDEMPOTENT, measure_unrepeated, round_share
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.workload import RequestClass
 
 _WITH_BODY = ("PUT", "PROPFIND", "PROPPATCH")
 
+Rows = NDArray[np.bool_]
 
-def add_logged_traffic(config: Config, setup: ProxySetup, log: Recording, earlier: ProxyOrigin | None) -> Config:
+
+def add_logged_traffic(config: Config, setups: Sequence[ProxySetup], log: Recording, earlier: ProxyOrigin | None) -> Config:
     """`config` with the share of `log` that the proxy does not repeat, unless the user has stated one, and with its streamed responses.
 
-    earlier: the proxy that the scenario had before.
+    setups: one for each of the routes of `config`, the main route first. earlier: the proxy that the scenario had before.
     """
-    facts: dict[str, float | None] = {}
     imported = {0, round_share(log.non_idempotent_share)}
     if earlier:
         imported.add(_measure_share(log, earlier.product, earlier.directives))
     if log.methods and config.non_idempotent_share in imported:
-        facts["non_idempotent_share"] = _measure_share(log, setup.product, setup.selection.directives)
-    if config.service.law == "recorded" and _outlasts(log, config.retries.try_timeout_ms):
-        facts["streamed_above_ms"] = config.retries.try_timeout_ms
-    return config.model_copy(update=facts)
+        share = _measure_share(log, setups[0].product, setups[0].selection.directives)
+        classes = [_mark_unrepeated(request_class, setups[request_class.route]) for request_class in config.classes]
+        config = config.model_copy(update={"non_idempotent_share": share, "classes": classes})
+    return _mark_streams(config, log) if config.service.law == "recorded" else config
+
+
+def _mark_unrepeated(request_class: RequestClass, setup: ProxySetup) -> RequestClass:
+    if not request_class.method:
+        return request_class
+    is_repeated = request_class.method in set(IDEMPOTENT) & set(_list_repeated(setup.product, setup.selection.directives))
+    return request_class.model_copy(update={"non_idempotent_share": float(not is_repeated)})
+
+
+def _mark_streams(config: Config, log: Recording) -> Config:
+    """With several routes, each class is judged by its own route's timeout."""
+    limits_ms = [route.retries.try_timeout_ms for route in config.list_routes()]
+    if not config.routes:
+        is_streamed = _outlasts(log, np.ones(log.rows, np.bool_), limits_ms[0])
+        return config.model_copy(update={"streamed_above_ms": limits_ms[0]}) if is_streamed else config
+    classes = []
+    for request_class in config.classes:
+        limit_ms = limits_ms[request_class.route]
+        is_streamed = _outlasts(log, _select_rows(log, request_class, config.classes), limit_ms)
+        classes.append(request_class.model_copy(update={"streamed_above_ms": limit_ms if is_streamed else None}))
+    return config.model_copy(update={"classes": classes})
+
+
+def _select_rows(log: Recording, request_class: RequestClass, classes: Sequence[RequestClass]) -> Rows:
+    """The requests that a class may get."""
+    rows = np.zeros(log.rows, np.bool_)
+    for other in [request_class] if request_class.is_recorded() else classes:
+        if other.kind is not None:
+            rows |= log.kind == other.kind
+        elif other.endpoint:
+            rows |= log.endpoint == log.place_of(other.endpoint)
+    return rows if request_class.is_recorded() else ~rows
 
 
 def _measure_share(log: Recording, product: ProductKey, directives: Sequence[Directive]) -> float:
@@ -56,13 +93,13 @@ def _list_repeated_by_caddy(directives: Sequence[Directive]) -> Collection[str]:
     return set(IDEMPOTENT).intersection(*by_failure)
 
 
-def _outlasts(log: Recording, timeout_ms: float | None) -> bool:
-    """Whether a request succeeded with a service time above the timeout, so that its response must have begun earlier.
+def _outlasts(log: Recording, rows: Rows, timeout_ms: float | None) -> bool:
+    """Whether one of `rows` succeeded with a service time above the timeout, so that its response must have begun earlier.
 
     No proxy's per-attempt timeout limits the whole response: it is an idle time, or ends with the headers.
     """
     if timeout_ms is None or log.demand_ns is None:
         return False
     times_ns = [column for column in (log.demand_ns, log.duration_ns) if column is not None]
-    successes = slice(None) if log.failures is None else ~log.failures
+    successes = rows if log.failures is None else rows & ~log.failures
     return all(column[successes].max(initial=0) > timeout_ms * MS for column in times_ns)

@@ -12,6 +12,7 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, name_of, nested
 from simulator.importers.proxies.example_traffic import build_example, check_groups, guess_traffic
+from simulator.importers.proxies.logged_routes import follow_log
 from simulator.importers.proxies.logged_traffic import add_logged_traffic
 from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.pool_routes import Groups, assume_classes, assume_groups, read_routes, record_routes
@@ -46,7 +47,6 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
 
     recording: the one that the scenario replays, if any. Only then can its methods, durations and client hashes be used.
     """
-    setup = setup.follow_traffic(recording.count_paths()) if recording else setup
     document = parse(dict(scenario) if scenario is not None else build_example(setup))
     old = document.options
     if not isinstance(old, Config):
@@ -59,7 +59,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
         count = assume_clients(setup, old, recording)
         old = old.model_copy(update={"sources": old.sources.model_copy(update={"population": count})})
         findings += [finding("sources.population", "assumed_clients", count=count)] if count else []
-    old, groups = _choose_routes(setup, document, old, findings)
+    old, groups = _choose_routes(setup, document, old, recording, findings)
     setup = setup.follow_route(groups[0][0]) if groups else setup
     derived, routes = setup.derive(old.sources.population), read_routes(setup, groups, old.sources.population)
     derived.other_routes = [limit_timeout(route, _client_timeout(document, old)) for route in routes.options]
@@ -67,7 +67,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     _place_servers(setup, derived, has_keys, findings)
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     if recording is not None:
-        new = add_logged_traffic(new, setup, recording, document.proxy)
+        new = add_logged_traffic(new, [setup, *(setup.follow_route(group[0]) for group in groups[1:])], recording, document.proxy)
     new, guesses = guess_traffic(new) if scenario is None else (new, {})
     actions = _actions(document, old, new, findings)
     canonical = new.model_dump(mode="json")
@@ -100,10 +100,15 @@ def config_of(options: Mapping[str, object]) -> Config:
     return checked(Config, loaded(dict(options)), "config")
 
 
-def _choose_routes(setup: ProxySetup, document: ScenarioDocument, old: Config, findings: list[Finding]) -> tuple[Config, Groups]:
-    """The routes to simulate, and `old` with classes for them. A scenario's own classes and its log stay on the main route."""
+def _choose_routes(
+    setup: ProxySetup, document: ScenarioDocument, old: Config, log: Recording | None, findings: list[Finding]
+) -> tuple[Config, Groups]:
+    """The routes to simulate, and `old` with classes for them. Without a log, a scenario's own classes stay on the main route."""
     is_assumed = document.proxy is not None and document.proxy.reports("assumed_routes")
     classes = [] if is_assumed else [request_class.model_copy(update={"route": 0}) for request_class in old.classes]
+    if log and old.fan_out == 1:
+        logged = follow_log(setup, classes, log)
+        return old.model_copy(update={"classes": logged.classes}), [[position] for position in logged.positions]
     groups = [] if classes or old.fan_out > 1 or old.arrivals.law == "recorded" else assume_groups(setup, findings)
     return old.model_copy(update={"classes": assume_classes(len(groups)) if groups else classes}), groups
 

@@ -2,7 +2,7 @@
 
 import io
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import BinaryIO
@@ -13,7 +13,6 @@ from simulator.importers.proxies.joined_files import Places, relocate_errors
 from simulator.importers.proxies.located import LocatedConfiguration
 from simulator.importers.proxies.log_routing import LogRouting
 from simulator.importers.proxies.nginx.outline import find_position
-from simulator.importers.proxies.nginx.selection import Configuration as NginxConfiguration
 from simulator.importers.proxies.pools import Survey, select, survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
@@ -64,13 +63,6 @@ class ProxySetup:
     def warnings(self) -> list[Phrase]:
         """What is not simulated and may matter. A scenario has more: see `warnings_of`."""
         return warnings_in(self.origin(self.derive(EXAMPLE_CLIENTS)).report)
-
-    def follow_traffic(self, requests: Mapping[str, int]) -> "ProxySetup":
-        """The setup with the settings of the NGINX route that gets most of the requests, which are counted by path. Raises Mistake."""
-        if self.product != "nginx" or not requests or self.selection.places.parts:
-            return self
-        assert isinstance(self.configuration, NginxConfiguration)
-        return replace(self, selection=select(self.configuration, self.upstream, self.configuration.find_busiest(self.upstream, requests)))
 
     def follow_origin(self, origin: ProxyOrigin) -> "ProxySetup":
         """The setup with the settings of the route that a scenario was imported with."""

@@ -128,13 +128,14 @@ def _find_log(base: Scenario | None, who: Who) -> int | None:
     return visible[0].pk if visible else None
 
 
-def _load_log(pk: int | None) -> logs.Recording | None:
-    row = Recording.objects.filter(pk=pk).first()
-    return logs.Recording.from_bytes(bytes(row.arrays)) if row else None
+def _apply(setup: proxies.ProxySetup, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
+    row = Recording.objects.filter(pk=log).first()
+    stored = proxies.check_routes(logs.Recording.from_bytes(bytes(row.arrays)), parse(base).proxy, setup) if row and base else None
+    return dict(proxies.apply(setup, base, stored))
 
 
 def _document(file: ProxyFile, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
-    return dict(proxies.apply(file.setup(), base, _load_log(log)))
+    return _apply(file.setup(), base, log)
 
 
 def _preview(file: ProxyFile, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
@@ -142,5 +143,5 @@ def _preview(file: ProxyFile, base: dict[str, object] | None, log: int | None) -
     if file.upstream is None and len(upstreams) > 1:
         return {"upstreams": upstreams, "upstream": None, "report": None}
     setup = file.setup()
-    report = setup.report(said) if base is None else report_for(proxies.apply(setup, base, _load_log(log)))
+    report = setup.report(said) if base is None else report_for(_apply(setup, base, log))
     return {"upstreams": upstreams, "upstream": file.upstream or next(iter(upstreams), None), "report": report}

@@ -61,8 +61,8 @@ def baseline_of(document: ScenarioDocument, recording: Recording) -> ScenarioDoc
     """
     if document.proxy and not document.proxy.reports("patched"):
         with suppress(Mistake):  # its options may depend on others that only `document` has
-            streamed = {"streamed_above_ms": document.config.get("streamed_above_ms")}
-            configured = _scenario(recording, streamed | dict(_drop_cookie(document.proxy.options)))
+            traffic = {"streamed_above_ms": document.config.get("streamed_above_ms")} | _keep_routes(document)
+            configured = _scenario(recording, traffic | dict(_drop_cookie(document.proxy.options)))
             if _is_fitted_to(configured, recording.fitted or Fitted()):
                 return configured
     return _scenario(recording, {})
@@ -91,6 +91,14 @@ def remedies(recording: Recording) -> Iterator[Phrase]:
 def _scenario(recording: Recording, options: Mapping[str, JsonValue]) -> ScenarioDocument:
     config = replay_options(recording, groups_of(recording)) | dict(options)
     return parse({"format": FORMAT, "system": "load_balancer", "duration_s": replay_duration_s(recording), "config": config})
+
+
+def _keep_routes(document: ScenarioDocument) -> dict[str, JsonValue]:
+    """The classes that send requests to several routes, without what else the user may have set for them."""
+    config = document.options
+    assert isinstance(config, Config)
+    kept = {"endpoint", "kind", "route", "method", "non_idempotent_share", "streamed_above_ms"}
+    return {"classes": [each.model_dump(mode="json", include=kept) for each in config.classes]} if config.routes else {}
 
 
 def _drop_cookie(options: Mapping[str, JsonValue]) -> Mapping[str, JsonValue]:

@@ -138,15 +138,6 @@ class Recording:
         names = list(map(sealed, self.endpoints))
         return names.index(sealed(endpoint)) if sealed(endpoint) in names else -1
 
-    def count_paths(self) -> dict[str, int]:
-        """The requests by path, as far as the endpoints show one. A 1 stands for each ID."""
-        counts: dict[str, int] = {}
-        for number, name in enumerate(self.endpoints if self.endpoint is not None else ()):
-            path = name.rpartition(" ")[2].replace("{id}", "1")
-            if path.startswith("/"):
-                counts[path] = counts.get(path, 0) + int(np.count_nonzero(self.endpoint == number))
-        return counts
-
     @property
     def rows(self) -> int:
         """How many requests there are."""

@@ -5,8 +5,9 @@ from io import BytesIO
 import pytest
 
 from simulator.importers import logs, proxies
-from simulator.scenarios.document import parse
+from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.baseline import baseline_of
+from tests.importers.logs.shop_logs import CONFIGS, EXPORT, ORDER, PAGE, Row, read_setup, write_log
 
 NGINX = "upstream app { server 10.0.0.1; server 10.0.0.2; } server { location / { proxy_pass http://app; proxy_read_timeout 2s; } }"
 HAPROXY = "backend app\n  mode http\n  timeout server 2s\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n"
@@ -61,3 +62,52 @@ def test_baseline_has_the_streamed_responses():
     log = logs.read(BytesIO(text.encode()), "log", current=setup.current())
     baseline = baseline_of(parse(proxies.apply(setup, logs.scenario(log), log)), log).options
     assert baseline.streamed_above_ms == baseline.retries.try_timeout_ms == 2000
+
+
+SHOP = [PAGE] * 2 + [ORDER] + [EXPORT] * 4
+
+
+def import_shop(rows: list[Row], is_split: bool = True) -> tuple[logs.Recording, ScenarioDocument]:
+    setup = read_setup(CONFIGS["nginx"], "app")
+    log = logs.read(BytesIO(write_log("nginx", rows).encode()), "log", current=setup.current() if is_split else None)
+    return log, parse(proxies.apply(setup, logs.scenario(log), log))
+
+
+def describe_classes(document: ScenarioDocument) -> set[tuple[object, ...]]:
+    routes, classes = document.options.list_routes(), document.options.classes
+    return {(routes[kind.route].retries.try_timeout_ms, kind.method, kind.non_idempotent_share, kind.streamed_above_ms) for kind in classes}
+
+
+@pytest.mark.parametrize("is_split", [True, False], ids=["read with the configuration", "read before"])
+def test_each_route_and_method_is_a_class_and_the_busiest_route_is_the_main_one(is_split):
+    _, document = import_shop(SHOP * 5, is_split)
+    assert document.options.retries.try_timeout_ms == 9000
+    assert describe_classes(document) == {(9000, "GET", 0, None), (2000, "GET", 0, None), (2000, "POST", 1, None)}
+
+
+def test_one_route_and_method_needs_no_class():
+    config = import_shop([EXPORT] * 20)[1].options
+    assert (config.retries.try_timeout_ms, config.routes, config.classes) == (9000, [], [])
+
+
+def test_streams_are_judged_by_their_own_route_also_in_the_baseline():
+    log, document = import_shop(SHOP * 5 + [EXPORT._replace(ms=5000), ORDER._replace(ms=3000)])
+    expected = {(9000, "GET", 0, None), (2000, "GET", 0, None), (2000, "POST", 1, 2000)}
+    assert describe_classes(document) == describe_classes(baseline_of(document, log)) == expected
+    assert document.options.streamed_above_ms is None
+
+
+def test_classes_that_the_user_has_changed_stay_and_get_their_routes():
+    log, _ = import_shop(SHOP * 5)
+    scenario = logs.scenario(log)
+    scenario["config"]["classes"] = [{"endpoint": "POST /cart", "priority": 5}, {}]
+    config = parse(proxies.apply(read_setup(CONFIGS["nginx"], "app"), scenario, log)).options
+    assert [(kind.priority, config.list_routes()[kind.route].retries.try_timeout_ms) for kind in config.classes] == [(5, 2000), (0, 9000)]
+
+
+def test_a_stored_log_keeps_its_routes_only_while_the_file_has_them():
+    log, document = import_shop(SHOP * 5)
+    reordered = read_setup(CONFIGS["nginx"].replace("location /static/ { root /srv; }", "location /a/ { proxy_pass http://app; }"), "app")
+    assert proxies.check_routes(log, document.proxy, read_setup(CONFIGS["nginx"], "app")) is log
+    again = parse(proxies.apply(reordered, document.document(), proxies.check_routes(log, document.proxy, reordered)))
+    assert again.proxy.names.routes == document.proxy.names.routes and again.options.retries.try_timeout_ms == 9000

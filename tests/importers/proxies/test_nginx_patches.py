@@ -112,7 +112,7 @@ def test_a_file_that_routes_share_changes_only_if_all_need_that(remedy, is_copie
     document, setup = import_file(files["nginx.conf"], "shop", tmp_path)
     run_patch(make_patch(document, fix_config(document, remedy), setup, "nginx.conf").diff, tmp_path)
     assert [(tmp_path / name).read_text() != text for name, text in files.items()] == [is_copied, not is_copied]
-    other = read((tmp_path / "nginx.conf").read_text(), "shop", tmp_path).follow_traffic({"/b": 1}).derive().options
+    other = read((tmp_path / "nginx.conf").read_text(), "shop", tmp_path).follow_route(1).derive().options
     assert (other["retries.connect_timeout_ms"], other["retries.try_timeout_ms"]) == (5000 if is_copied else 250, 9000)
 
 

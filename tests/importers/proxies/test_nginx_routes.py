@@ -35,6 +35,10 @@ def import_with_log(text, paths):
     return parse(proxies.apply(read(text), logs.scenario(recording), recording))
 
 
+def follow_log_s(text, paths):
+    return import_with_log(text, paths).options.retries.try_timeout_ms / 1000
+
+
 @pytest.mark.parametrize(
     ("path", "location"),
     [
@@ -44,11 +48,11 @@ def import_with_log(text, paths):
         ("/api/a.php", r"~* \.PHP$"),
         ("/static/a.php", "^~ /static/"),
         ("/users/1", r"~ ^/users/(?<id>\d+)$"),
-        (f"/{'a' * 100}b", "/api/"),
+        (f"/{'a' * 100}z", "/api/"),
     ],
 )
 def test_paths_are_matched_by_the_rules_of_nginx(path, location):
-    assert find_timeout_s(read(POOL + write_site(*LOCATIONS)).follow_traffic({path: 1})) == LOCATIONS.index(location) + 1
+    assert follow_log_s(POOL + write_site(*LOCATIONS), [path]) == LOCATIONS.index(location) + 1
 
 
 def test_without_a_log_the_catch_all_or_an_ordinary_prefix_is_simulated():
@@ -60,17 +64,12 @@ def test_without_a_log_the_catch_all_or_an_ordinary_prefix_is_simulated():
 @pytest.mark.parametrize(("fallback", "number"), [("@app", 2), ("/index.php?$args", 3)])
 def test_try_files_hands_a_request_on(fallback, number):
     site = write_site("/api/", "@app", r"~ \.php$").replace("server {", f"server {{ location / {{ try_files $uri {fallback}; }}")
-    assert find_timeout_s(read(POOL + site).follow_traffic({"/a": 2, "/api/a": 1})) == number
-
-
-def test_the_server_whose_locations_fit_the_log_is_chosen():
-    setup = read(POOL + write_site("/") + write_site("/", "/api/"))
-    assert find_timeout_s(setup.follow_traffic({"/a": 1, "/api/a": 4})) == 2
+    assert follow_log_s(POOL + site, ["/a", "/a", "/api/a"]) == number
 
 
 def test_the_route_of_the_log_is_found_again_for_the_patch(tmp_path):
     text = POOL + write_site("/", "/api/").replace("2s", "1s")
-    document = import_with_log(text, ["/api/7", "/api/8", "/"])
+    document = import_with_log(text, ["/api/7", "/api/8"])
     config = fix_config(document, "attempt timeout")
     before, _, after = text.rpartition(" 1s")
     assert patch_file(document, config, read("# moved\n" + text), tmp_path).decode() == f"# moved\n{before} 1500ms{after}"

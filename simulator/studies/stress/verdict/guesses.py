@@ -1,7 +1,7 @@
 """What a stress test and a search say about guessed numbers: their values, and the fact that would settle the undecided cells."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from simulator.engine.words import N_
 from simulator.reports.sentences import counted, joined, listed, quoted
@@ -30,24 +30,20 @@ def describe_inputs(guesses: Guesses | None) -> tuple[Input, ...]:
     return tuple(_describe_input(guesses, fact) for fact in FACT_FLAGS if fact in guesses["facts"]) if guesses else ()
 
 
+def list_input_assumptions(guesses: Guesses | None) -> Iterator[str]:
+    """Noun phrases for those that are guesses."""
+    yield from (item.text for item in describe_inputs(guesses) if item.is_guessed)
+
+
 def find_missing_fact(flips: Mapping[int, Sequence[Flip]], tests: Sequence[StressTest]) -> MissingFact | None:
     """The guess on which most undecided tests depend. flips: by the index of each such test."""
     counts = Counter(fact for found in flips.values() for fact in {flip["fact"] for flip in found})
     if not counts:
         return None
     fact = max(FACT_FLAGS, key=counts.__getitem__)
-    return _describe_missing(fact, [tests[test] for test in flips], is_only=len(counts) == 1)
-
-
-def merge_missing_facts(found: Sequence[MissingFact | None], tests: Sequence[StressTest]) -> MissingFact | None:
-    """Of several pools: the one that most of them lack. tests: those of all pools."""
-    known = [missing for missing in found if missing]
-    if not known:
-        return None
-    counts, undecided = Counter(missing.key for missing in known), {key for missing in known for key in missing.tests}
-    fact = max(FACT_FLAGS, key=counts.__getitem__)
-    missing = _describe_missing(fact, [test for test in tests if test.key in undecided], is_only=False)
-    return known[0] if len({each.text for each in known}) == 1 else missing
+    names = counted(len(flips), UNDECIDED, tests=listed(quoted(tests[test].title) for test in flips))
+    advice = Phrase(DEPENDS if len(counts) == 1 else DEPENDS_MOST, fact=Phrase(NAMES[fact]), flag=FACT_FLAGS[fact])
+    return MissingFact(fact, FACT_FLAGS[fact], tuple(tests[test].key for test in flips), joined(names, advice))
 
 
 def explain_flips(flips: Sequence[Flip], passes: bool) -> Phrase:
@@ -72,12 +68,6 @@ def format_fact(fact: Fact, value: float) -> Phrase:
     if fact == "service_ms":
         return Phrase(N_("{time} per request"), time=duration(value))
     return counted(value, WORKERS)
-
-
-def _describe_missing(fact: Fact, tests: Sequence[StressTest], is_only: bool) -> MissingFact:
-    names = counted(len(tests), UNDECIDED, tests=listed(quoted(test.title) for test in tests))
-    advice = Phrase(DEPENDS if is_only else DEPENDS_MOST, fact=Phrase(NAMES[fact]), flag=FACT_FLAGS[fact])
-    return MissingFact(fact, FACT_FLAGS[fact], tuple(test.key for test in tests), joined(names, advice))
 
 
 def _describe_input(guesses: Guesses, fact: Fact) -> Input:

@@ -15,7 +15,6 @@ from simulator.scenarios.pool_documents import format_key
 from simulator.studies.fix.verdict.headline import name_restrictions
 from simulator.studies.fix.verdict.model import ALTERNATIVE, OWN, SERVERS, SETTINGS, FixResult
 from simulator.studies.fix.verdict.pools.fixes import Found, choose_fixes, join_fixes, list_failing
-from simulator.studies.stress.verdict.guesses import merge_missing_facts
 from simulator.studies.stress.verdict.model import StressRow, StressTest
 from simulator.studies.stress.verdict.pools.overview import (
     Overview,
@@ -59,8 +58,6 @@ def describe_pools(start: FixResult, overview: Overview, found: Found) -> FixRes
         locks=tuple({lock.key: lock for own in found.values() for lock in own.locks}.values()),
         permissions=tuple({choice.key: choice for own in found.values() for choice in own.permissions}.values()),
         product=busiest.product,
-        inputs=busiest.inputs,
-        missing_fact=merge_missing_facts([own.missing_fact for own in shown.values()], tests),
         candidates=sum(own.candidates for own in found.values()),
         seeds=seeds,
         progress=sum(own.progress for own in found.values()) / len(found),
@@ -98,7 +95,7 @@ def _add_verdict(result: FixResult, overview: Overview, found: Found, reports: M
         overview.list_warnings(reports),
         " ".join([*(fix.key for fix in result.fixes), *(str(row.passed) for row in result.rows)]),
     )
-    limits = joined(overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact and result.missing_fact.text)
+    limits = joined(overview.name_single_servers(), overview.explain_refusals(reports))
     return replace(
         result,
         headline=report.headline,

@@ -15,7 +15,6 @@ from simulator.reports.sentences import counted, joined
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.pool_documents import format_key
-from simulator.studies.stress.verdict.guesses import merge_missing_facts
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE, LEGEND, MEASURES
 from simulator.studies.stress.verdict.model import StressCell, StressResult, StressRow, StressTest
 from simulator.studies.stress.verdict.pools.overview import (
@@ -55,8 +54,6 @@ def describe_pools(overview: Overview, found: Found, request: Mapping[str, JsonV
         {**LEGEND, **{state: text for result in found.values() for state, text in result.legend.items()}},
         seeds=seeds,
         fault_s=busiest.fault_s,
-        inputs=busiest.inputs,
-        missing_fact=merge_missing_facts([result.missing_fact for result in found.values()], tests),
     )
     reports = {pool: own.report for pool, own in found.items() if own.report}
     return _add_verdict(overview, found, reports, result) if len(reports) == len(found) else result
@@ -84,7 +81,7 @@ def _add_verdict(overview: Overview, found: Found, reports: Mapping[int, Report]
         " ".join(str(row.passed) for row in result.rows),
     )
     row, test, _cell = failures[0] if failures else (result.rows[0], result.tests[0], None)
-    caveat = joined(overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact and result.missing_fact.text)
+    caveat = joined(overview.name_single_servers(), overview.explain_refusals(reports))
     return replace(result, report=report, passed=passed, caveat=caveat, focus=(row.key, test.key))
 
 
