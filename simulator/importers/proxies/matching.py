@@ -12,6 +12,18 @@ Truth = bool | None
 """None: the request and the file leave it open."""
 
 _INDEXED_AT_MOST = 100
+_MAX_REPEATED, _UNBOUNDED = 600, 10**9
+_REGEX_TOKEN = re.compile(
+    r"\\[xpP]\{\w*+\}|\\[pP]?.|\[(?>\\.|[^\]\[\\])*+\]|\{\s*+(?>[0-9]*+\s*+,\s*+)?0{0,20}(?P<count>[0-9]{1,9})[\s,]*+\}|.", re.S
+)
+_ASCII_CLASSES = {
+    r"\w": "[[:word:]]",
+    r"\d": "[[:digit:]]",
+    r"\s": "[[:space:]]",
+    r"\W": "[[:^word:]]",
+    r"\D": "[[:^digit:]]",
+    r"\S": "[[:^space:]]",
+}
 _LITERAL_START = re.compile(r"(?:[\w/-](?![?*{]))*", re.A)
 _HOST_AND_PORT = re.compile(r"\[?(.*?)\]?(?::([0-9]{1,5}))?", re.S)
 
@@ -38,11 +50,32 @@ def negate(truth: Truth) -> Truth:
 
 
 def compile_regex(pattern: str) -> Callable[[str], bool] | None:
-    """A search for the pattern. Unlike `re`, it takes linear time whatever is uploaded. None for what it lacks, such as lookaheads."""
+    """A search for the pattern. Unlike `re`, it takes linear time whatever is uploaded.
+
+    None for what it lacks, such as lookaheads, and for repetitions that would take megabytes. Classes are ASCII, as in the proxies.
+    """
+    if _measure_expanded(pattern) > len(pattern) + _MAX_REPEATED:
+        return None
+    in_ascii = re.sub(r"\\.", lambda escape: _ASCII_CLASSES.get(escape[0], escape[0]), pattern)
     try:
-        return SchemaValidator(core_schema.str_schema(pattern=pattern, regex_engine="rust-regex")).isinstance_python
+        return SchemaValidator(core_schema.str_schema(pattern=in_ascii, regex_engine="rust-regex")).isinstance_python
     except SchemaError:
         return None
+
+
+def _measure_expanded(pattern: str) -> int:
+    """Roughly the characters that it has when counted repetitions are written out. A Unicode property counts as many."""
+    groups, last = [0], 0
+    for token in _REGEX_TOKEN.finditer(pattern):
+        if token[0] == "(":
+            groups.append(0)
+        elif token["count"]:
+            last = min(last * max(int(token["count"]), 1), _UNBOUNDED)
+            groups[-1] += last
+        else:
+            last = groups.pop() if token[0] == ")" and groups[1:] else 1 + 100 * token[0].lower().count("\\p")
+            groups[-1] += last
+    return sum(groups)
 
 
 def find_literal_start(pattern: str) -> str:

@@ -22,6 +22,11 @@ def test_handlers_with_other_servers_are_other_pools():
     assert [(route.pool, route.position) for route in configuration.list_routes()] == [("a+b", 0), ("a+c", 0), ("a", 0), ("a+b", 1)]
 
 
+def test_a_name_that_is_looked_up_is_a_pool_for_each_port():
+    configuration = parse("shop.test; proxy /a {; dynamic a app 80; }; proxy {; dynamic a app 81; }")
+    assert configuration.names() == ["app", "app+81"]
+
+
 def test_routes_have_the_users_words_and_a_kind():
     site = "shop.test {; handle_path /api/* {; proxy a; }; @post method POST; proxy @post a; proxy /healthz a; proxy a; }"
     expected = [("/api/*", Kind.PREFIX), ("@post", Kind.SPECIFIC), ("/healthz", Kind.SIDE), ("/*", Kind.CATCH_ALL)]

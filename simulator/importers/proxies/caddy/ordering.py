@@ -14,12 +14,14 @@ _DEFAULT_ORDER = (
     "error copy_response respond metrics reverse_proxy php_fastcgi file_server acme_server"
 )
 _RUN = 20
+_MAX_ORDERS = 1000
+"""More than there are directives, with all plugins."""
 
 
 def rank_directives(options: Iterable[Node]) -> dict[str, int]:
     """The position of each directive, after the global options `order`."""
     order = _DEFAULT_ORDER.split()
-    for name, *place in (node.arguments for node in options if node.name == "order" and node.arguments):
+    for name, *place in [node.arguments for node in options if node.name == "order" and node.arguments][:_MAX_ORDERS]:
         if name in order:
             order.remove(name)
         if place[1:] and place[1] in order:

@@ -229,7 +229,8 @@ def _identity(handler: Node) -> tuple[str, ...]:
     block = handler.block or []
     if dynamic := next((node for node in block if node.name == "dynamic"), None):
         names = [word for node in dynamic.block or () if node.name in ("name", "a", "srv") for word in node.arguments[:1]]
-        return ([*dynamic.arguments[1:2], *names, "dynamic"][0],)
+        parts = [word for node in dynamic.block or () if node.name in ("port", "service", "proto") for word in node.arguments[:1]]
+        return (*([*dynamic.arguments[1:], *names] or ["dynamic"]), *parts)
     addresses: list[str] = []
     for node in (handler, *(node for node in block if node.name == "to")):
         addresses += [token.value for token in _addresses(node)]
