@@ -30,6 +30,7 @@ class LogRouting:
     def __init__(self, product: ProductKey, configuration: Configuration) -> None:
         self._product, self._configuration = product, configuration
         self._numbers: dict[Choice, int] = {}
+        self._alike: dict[str, dict[int, int]] = {}
         self._settings: dict[tuple[str, int | None], str] = {}
 
     @property
@@ -52,6 +53,7 @@ class LogRouting:
 
     def find_settings(self, pool: str, position: int | None) -> str:
         """Equal for routes that are simulated alike."""
+        position = self._find_alike(pool, position)
         if (pool, position) not in self._settings:
             directives = self._configuration.select(pool, position).directives
             self._settings[pool, position] = json.dumps(PRODUCTS[self._product].derive(directives, 0).options, sort_keys=True)
@@ -74,6 +76,14 @@ class LogRouting:
             )
             for index, (trail, pools) in enumerate(zip(trails, _narrow_by_others(trails, likely, named), strict=True))
         ]
+
+    def _find_alike(self, pool: str, position: int | None) -> int | None:
+        """The first route with the same directives. A selection reads all routes of its pool, so one for each would be quadratic."""
+        if pool not in self._alike:
+            first: dict[str, int] = {}
+            words = (repr([each.words for each in own.directives]) for own in self._configuration.select(pool, None).routes)
+            self._alike[pool] = {index: first.setdefault(own, index) for index, own in enumerate(words)}
+        return position if position is None else self._alike[pool].get(position, position)
 
     def _recognise(self, trail: Trail, allowed: set[str]) -> set[str]:
         """The pools that have the logged server or backend. Those that the rules allow are preferred."""

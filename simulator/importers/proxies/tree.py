@@ -11,7 +11,7 @@ from simulator.importers.proxies.selection import DataPath, Layout
 from simulator.importers.proxies.source import PLACEHOLDER, TEMPLATE, syntax_error
 from simulator.scenarios.mistake import Mistake
 
-MAX_CHARACTERS = 512 << 10
+MAX_CHARACTERS = 2 << 20
 COMMA = re.compile(r"\s{0,200}, ?")
 
 

@@ -152,7 +152,7 @@ def test_upstreams_are_chosen_by_name():
     assert read(CADDY, "198.51.100.9:9000").derive().options["strategy"] == {"name": "random"}
     assert len(read(TRAEFIK_COMPOSED, "stable").derive().servers) == 2
     with pytest.raises(Mistake, match="Choose one of: a:1, b:1"):
-        read("x {\nreverse_proxy a:1\n}\ny {\nreverse_proxy b:1\n}")
+        read("x {\nreverse_proxy a:1\n}\ny {\nreverse_proxy b:1\n}", "c:1")
 
 
 def test_files_are_imported_only_from_below_the_root(tmp_path):

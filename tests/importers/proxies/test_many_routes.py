@@ -4,6 +4,7 @@ import sys
 
 import pytest
 
+from simulator.importers.proxies.log_routing import LogRouting
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.routing import Request
 from tests.importers.proxies.large_files import make_caddyfile, make_envoy
@@ -35,3 +36,17 @@ def test_the_work_does_not_grow_with_the_file(product, make, has_sites):
     small, large = (measure(product, make(pools, 2 * pools, pools if has_sites else 1)) for pools in (110, 330))
     assert large[0] < 1.5 * small[0]
     assert large[1] < 1.5 * small[1]
+
+
+@pytest.mark.slow
+def test_the_settings_of_all_routes_of_a_pool_take_linear_time():
+    def count(routes):
+        configuration = PRODUCTS["caddy"].parse(make_caddyfile(1, routes), None, {})
+
+        def read_all():
+            routing = LogRouting("caddy", configuration)
+            assert len({routing.find_settings("a0:80", position) for position in range(routes)}) == 1
+
+        return count_calls(read_all)
+
+    assert count(80) < 2.5 * count(40)
