@@ -172,7 +172,7 @@ SPECTACULAR_SETTINGS = {
         "ExperimentKindEnum": "simulator.web.experiments.shapes.KINDS",
         "StateEnum": [(word, word) for word in ("queued", "running", "done", "cancelled", "failed", "budget")],
         "SubjectEnum": [(word, word) for word in ("strategies", "components")],
-        "StressCellStateEnum": [(word, word) for word in ("pass", "near", "fail", "pending", "none")],
+        "StressCellStateEnum": [(word, word) for word in ("pass", "near", "fail", "undecided", "pending", "none")],
         "RouteStateEnum": [(word, word) for word in ("pass", "unclear", "fail")],
         "JudgedEnum": [(word, word) for word in ("yes", "no", "unknown")],
         "ExperimentPhaseEnum": [(word, word) for word in ("warm_up", "replications", "probes")],
