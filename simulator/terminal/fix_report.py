@@ -9,7 +9,7 @@ from simulator.studies.fix.exports.patch import list_header
 from simulator.studies.fix.verdict.model import Fix, FixResult
 from simulator.terminal.page import Page, Styled, Tone
 from simulator.terminal.report_page import TONES
-from simulator.terminal.stress_report import format_legend, write_cells, write_log_lines, write_turned_cells
+from simulator.terminal.stress_report import format_legend, write_cells, write_log_lines, write_routes, write_turned_cells
 
 _STYLES = {"+": "green", "-": "red", "@": "dim", "#": "dim"}
 
@@ -23,7 +23,9 @@ def write_search(page: Page, found: FixSearch) -> None:
     choices = result.list_choices()
     if choices and result.check_rows:
         page.section("Further checks, which a fix must not make worse")
-        write_turned_cells(page, result.checks, result.check_rows, result.measure)
+        write = write_cells if result.subject == "pools" else write_turned_cells
+        write(page, result.checks, result.check_rows, result.measure)
+    write_routes(page, report)
     for index, fix in enumerate(choices):
         _write_fix(page, found, fix)
         _write_assumptions(page, fix, choices[:index])
@@ -54,6 +56,12 @@ def has_patch(found: FixSearch, fix: Fix) -> bool:
     return True
 
 
+def write_diff(page: Page, found: FixSearch, fix: Fix) -> None:
+    """The lines that it changes."""
+    for line in _list_diff(found, fix):
+        page.code(Styled(line.expandtabs(), _STYLES.get(line[:1], "")), indent=2)
+
+
 def _write_table(page: Page, result: FixResult) -> None:
     if not (result.tests and result.rows):
         return
@@ -73,8 +81,7 @@ def _write_fix(page: Page, found: FixSearch, fix: Fix) -> None:
     for change in fix.changes:
         page.item(Tone.NOTE, format_change(change))
     page.space()
-    for line in _list_diff(found, fix):
-        page.code(Styled(line.expandtabs(), _STYLES.get(line[:1], "")), indent=2)
+    write_diff(page, found, fix)
     page.space()
     page.items(Tone.WARNING, fix.warnings)
     if fix.remaining:

@@ -3,11 +3,12 @@
 from collections.abc import Mapping, Sequence
 
 from simulator.python_api.stress_results import format_name, format_value, list_own_failures
-from simulator.reports.model import Severity
+from simulator.reports.model import Report, Severity
+from simulator.reports.sentences import shortlist
 from simulator.scenarios.mistake import counted
 from simulator.studies.stress.verdict.model import Measure, StressCell, StressResult, StressRow, StressTest
 from simulator.terminal.page import Cell, Page, Styled, Tone
-from simulator.terminal.report_page import TONES
+from simulator.terminal.report_page import TONES, write_table
 
 STATES = {"pass": Tone.GOOD, "near": Tone.WARNING, "fail": Tone.BAD, "undecided": Tone.UNDECIDED}
 CAUSES_SHOWN = 12
@@ -21,6 +22,7 @@ def write_stress(page: Page, result: StressResult, measure: Measure) -> None:
     write_log_lines(page, result.log_lines)
     if result.tests:
         _write_table(page, result, measure)
+    write_routes(page, report)
     _write_causes(page, result)
     page.section("Notes")
     for finding in report.findings:
@@ -41,9 +43,18 @@ def write_outcome(page: Page, result: StressResult) -> None:
     elif result.passed is None:
         page.verdict(Tone.WARNING, "Not passed: there is no verdict on your setup, so the exit code is 1.")
     else:
-        is_diagram = result.subject != "strategies"
+        is_diagram = result.subject == "components"
         titles = [f'"{test.title}"' + f" of {row.title}" * is_diagram for row, test, _cell in failures]
+        if result.subject == "pools":
+            titles = [f"every test in {shortlist([row.title for row in result.rows if any(row is failure[0] for failure in failures)])}"]
         page.verdict(Tone.BAD, f"Failed: your setup does not pass {', '.join(titles) or 'every test'}.")
+
+
+def write_routes(page: Page, report: Report | None) -> None:
+    """The results by route and method, if there are several."""
+    for table in report.tables if report else ():
+        if table.key.startswith("routes"):
+            write_table(page, table, len(table.rows))
 
 
 def write_log_lines(page: Page, lines: Sequence[str]) -> None:

@@ -68,6 +68,9 @@ def add_suite(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--seeds", type=int, metavar="N", help="seeds per cell (default: 10, or fewer for a large setup)")
     parser.add_argument("--first-seed", type=int, metavar="N", help="first seed (default: 1)")
+    parser.add_argument(
+        "-v", "--verbosity", type=int, choices=range(4), default=1, metavar="N", help="2 shows all causes, checks, assumptions and warnings"
+    )
 
 
 def read_suite(options: Mapping[str, object]) -> SuiteArguments:
@@ -94,6 +97,11 @@ def repeat_suite(options: Mapping[str, object], *others: str, without: str = "")
     """The words that give another command the same scenario and tests. others: more options to repeat."""
     scenario = [str(options["scenario"])] * bool(options["scenario"])
     return [*scenario, *flags(options, *(name for name in (*_REPEATED, *others) if name != without))]
+
+
+def is_brief(options: Mapping[str, object], subject: str) -> bool:
+    """Whether to write the short form. Only a load balancer has one."""
+    return cast(int, options["verbosity"]) < 2 and subject not in ("components", "diagram")
 
 
 def fit_screen(screen: Screen) -> Screen:

@@ -15,7 +15,7 @@ from tests.released.release import LAST
 pytestmark = pytest.mark.slow
 
 REMOVED = {"-v", "--verbosity"}
-"""They had no effect, and the changelog has an upgrade step."""
+"""Only stress and fix still have them. They had no effect, and the changelog has an upgrade step."""
 
 
 @copies(since=LAST, large=False)

@@ -52,7 +52,7 @@ def test_a_proxy_configuration_passes_once_it_retries_errors(tmp_path):
 
 def test_a_proxy_configuration_alone_warns_of_its_example_traffic(tmp_path):
     (file := tmp_path / "nginx.conf").write_text(NGINX)
-    text = flat(piped("stress", "--proxy-config", file, "--tests", "Crash", *QUICK))
+    text = flat(piped("stress", "--proxy-config", file, "--tests", "Crash", "-v", "2", *QUICK))
     assert "least_conn" in text and "traffic and server capacities are examples" in text
 
 
@@ -75,7 +75,7 @@ def test_the_table_shows_the_chosen_measure(pool, measure):
 
 def test_the_suggested_command_adds_the_folded_strategies(pool):
     words = ("stress", pool, "--tests", "errors", *QUICK)
-    more = next(command for command in suggested(shown(*words)) if "--all-strategies" in command)
+    more = next(command for command in suggested(shown(*words, "-v", "2")) if "--all-strategies" in command)
     usual, every = ({line["key"]: line["cells"][0]["values"] for line in as_json(*command)["rows"]} for command in (words, more))
     assert "maglev" in every.keys() - usual.keys() and every["own"] == usual["own"]
 

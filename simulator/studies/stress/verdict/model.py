@@ -93,6 +93,7 @@ class StressRow:
     """key: names it in links and requests. strategy: gives it its colour; empty for a component. note: such as "your setup".
 
     cells: one for each test. passes: such as "6 of 8"; empty while a cell is pending. is_folded: shown only on request.
+    is_offered: False for a strategy that the user's proxy lacks, unless it was asked for.
     """
 
     key: str
@@ -105,6 +106,7 @@ class StressRow:
     is_folded: bool = False
     passed: int = 0
     passes: str = ""
+    is_offered: bool = True
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 import json
 from argparse import ArgumentParser
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
@@ -18,6 +18,7 @@ from simulator.terminal.suite_options import (
     NOT_PASSED,
     add_suite,
     fit_screen,
+    is_brief,
     read_suite,
     repeat_suite,
     reword_suite,
@@ -180,11 +181,34 @@ exit codes:
         from simulator.terminal.page import Page
         from simulator.terminal.report_page import write_ending
 
+        if is_brief(self.options, found.result.subject):
+            return self._format_briefly(found, targets)
         page = Page(fit_screen(self.screen))
         write_search(page, found)
         if found.report:
             write_ending(page, found.report, self._suggest(found, targets))
         return page.render()
+
+    def _format_briefly(self, found: "FixSearch", targets: Targets) -> str:
+        """With the fix that --fix names, or else the recommended one."""
+        from simulator.terminal.brief_report import count_pool_lines, fit_warnings, write_brief_search, write_warnings
+        from simulator.terminal.page import Page
+
+        key = self.options["fix"] or found.result.best
+        fix = next((fix for fix in found.result.list_choices() if fix.key == key), None)
+        commands = list(self._suggest(found, targets))[: 2 if targets.patch else 1] if found.report and fix else []
+        diff_lines = write_brief_search(Page(fit_screen(self.screen)), found, fix)
+
+        def write(warnings: Sequence[str], hidden: int) -> Page:
+            page = Page(fit_screen(self.screen))
+            write_brief_search(page, found, fix)
+            write_warnings(page, warnings, hidden)
+            page.section()
+            for purpose, command in commands:
+                page.command(purpose, command)
+            return page
+
+        return fit_warnings(write, found.warnings, diff_lines + count_pool_lines(found.result)).render()
 
     def _suggest(self, found: "FixSearch", targets: Targets) -> Iterator[tuple[str, str]]:
         from simulator.terminal.fix_report import has_patch, name_fix

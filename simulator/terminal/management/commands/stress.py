@@ -2,7 +2,7 @@
 
 import json
 from argparse import ArgumentParser
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -23,6 +23,7 @@ from simulator.terminal.suite_options import (
     NOT_PASSED,
     add_suite,
     fit_screen,
+    is_brief,
     read_suite,
     repeat_suite,
     reword_suite,
@@ -107,17 +108,32 @@ exit codes:
             )
 
     def _format(self, found: "Stress") -> str:
+        from simulator.terminal.brief_report import count_pool_lines, fit_warnings, write_brief_stress, write_warnings
         from simulator.terminal.page import Page
         from simulator.terminal.stress_report import write_outcome, write_stress
 
-        page, result = Page(fit_screen(self.screen)), found.result
+        result = found.result
         measure = next((known for known in result.measures if known.key == self.options["measure"]), result.measures[0])
+        commands = list(self._suggest(found)) if self.screen.is_terminal else []
+
+        def finish(page: Page, commands: Sequence[tuple[str, str]], title: str) -> Page:
+            page.section(title)
+            for purpose, command in commands:
+                page.command(purpose, command)
+            write_outcome(page, result)
+            return page
+
+        def write_briefly(warnings: Sequence[str], hidden: int) -> Page:
+            page = Page(fit_screen(self.screen))
+            write_brief_stress(page, found, measure)
+            write_warnings(page, warnings, hidden)
+            return finish(page, commands[: 2 if result.subject == "pools" else 1], "")
+
+        if is_brief(self.options, result.subject):
+            return fit_warnings(write_briefly, found.warnings, count_pool_lines(result)).render()
+        page = Page(fit_screen(self.screen))
         write_stress(page, result, measure)
-        page.section("Next")
-        for purpose, command in self._suggest(found) if self.screen.is_terminal else ():
-            page.command(purpose, command)
-        write_outcome(page, result)
-        return page.render()
+        return finish(page, commands, "Next").render()
 
     def _suggest(self, found: "Stress") -> Iterator[tuple[str, str]]:
         def repeat(*added: str, without: str = "") -> str:
@@ -126,6 +142,9 @@ exit codes:
 
         if found.passed is False:
             yield FIND_A_FIX, command_line(["fix", *repeat_suite(self.options)])
+        if found.result.subject == "pools" and found.result.rows and self.options["proxy_config"]:
+            busiest = found.result.rows[0].title
+            yield f"Compare the strategies for {busiest}:", repeat("--upstream", busiest)
         offer, more = found.result.offer, found.result.more
         if offer and set(offer.change) == {"load"}:
             yield f"{offer.label}:", repeat("--load", str(offer.change["load"]), without="load")

@@ -60,6 +60,8 @@ def describe_pools(start: FixResult, overview: Overview, found: Found) -> FixRes
         product=busiest.product,
         candidates=sum(own.candidates for own in found.values()),
         seeds=seeds,
+        inputs=overview.merge_inputs({pool: own.inputs for pool, own in shown.items()}),
+        missing_fact=overview.choose_fact({pool: own.missing_fact for pool, own in shown.items()}),
         progress=sum(own.progress for own in found.values()) / len(found),
     )
     reports = {pool: own.report for pool, own in found.items() if own.report}
@@ -95,7 +97,7 @@ def _add_verdict(result: FixResult, overview: Overview, found: Found, reports: M
         overview.list_warnings(reports),
         " ".join([*(fix.key for fix in result.fixes), *(str(row.passed) for row in result.rows)]),
     )
-    limits = joined(overview.name_single_servers(), overview.explain_refusals(reports))
+    limits = joined(overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact and result.missing_fact.text)
     return replace(
         result,
         headline=report.headline,

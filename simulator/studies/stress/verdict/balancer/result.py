@@ -1,5 +1,6 @@
 """Assembles the result of a load balancer's stress test."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from simulator.engine.words import N_
@@ -13,6 +14,8 @@ from simulator.reports.units import number
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.stress.balancer.plan import StrategiesPlan
+from simulator.studies.stress.balancer.rows import RARE
+from simulator.studies.stress.request import read_request
 from simulator.studies.stress.tasks import SETUP, Results
 from simulator.studies.stress.verdict.balancer import conditions, verdict
 from simulator.studies.stress.verdict.balancer.cells import describe_cell
@@ -34,13 +37,14 @@ def describe_strategies(document: ScenarioDocument, plan: StrategiesPlan, result
     if SETUP in results and "gap" in grid.setup:
         return _describe_unusable_log(grid, plan)
     details, (tests, unused) = grid.details, describe_tests(grid)
+    named = read_request(plan["request"]).strategies
     result = StressResult(
         "strategies",
         _write_title(grid),
         plan["request"],
         MEASURES,
         tests,
-        tuple(_describe_row(grid, row) for row in _order_rows(grid)),
+        tuple(_describe_row(grid, row, named) for row in _order_rows(grid)),
         describe_slo(grid.objective, details["has_default_slo"]),
         unused,
         conditions.write_basis(grid),
@@ -81,7 +85,8 @@ def _is_folded(grid: Grid, row: int) -> bool:
     return grid.details["rows"][row]["is_folded"] and not (grid.has_all_cells and row == grid.leader)
 
 
-def _describe_row(grid: Grid, row: int) -> StressRow:
+def _describe_row(grid: Grid, row: int, named: Sequence[str]) -> StressRow:
+    """named: the strategies of the request."""
     planned, cells = grid.details["rows"][row], tuple(describe_cell(grid, row, test) for test in grid.tests)
     passed, passes = count_passes(cells)
     return StressRow(
@@ -94,6 +99,7 @@ def _describe_row(grid: Grid, row: int) -> StressRow:
         is_folded=_is_folded(grid, row),
         passed=passed,
         passes=passes,
+        is_offered=planned["availability"] != "absent" or planned["kind"] not in RARE or planned["key"] in named,
     )
 
 

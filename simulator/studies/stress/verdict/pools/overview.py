@@ -13,7 +13,7 @@ from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.shape import has_one_server, is_single_point_of_failure
 from simulator.studies.stress.verdict.balancer.names import SERVERS
 from simulator.studies.stress.verdict.measures import format_share
-from simulator.studies.stress.verdict.model import Slo, StressCell, StressRow, StressTest
+from simulator.studies.stress.verdict.model import Input, MissingFact, Slo, StressCell, StressRow, StressTest
 
 POOLS = (N_("{count} pool"), N_("{count} pools"))
 _OWN_SLOS = N_("SLO: each pool has its own, from its service times")
@@ -25,6 +25,7 @@ _ONE_ADDRESS = (
     N_("{names} has one address, which is a single point of failure unless it stands for several servers."),
     N_("{names} each have one address, which is a single point of failure unless it stands for several servers."),
 )
+_IN_POOL = N_("{text} in {name}")
 _NOT_TESTED = N_("{name} is not tested. {cause}")
 
 
@@ -75,6 +76,22 @@ class Overview:
     def explain_refusals(self, reports: Mapping[int, Report]) -> str:
         """Why some pools have no figures."""
         return joined(*self.merge_sentences({pool: [report.headline] * is_refusal(report) for pool, report in reports.items()}))
+
+    def merge_inputs(self, by_pool: Mapping[int, Sequence[Input]]) -> tuple[Input, ...]:
+        """Those of the first pool that has each. A value in which the pools differ names that pool."""
+        merged: dict[str, Input] = {}
+        for pool, each in ((pool, each) for pool, inputs in by_pool.items() for each in inputs):
+            if each.key not in merged:
+                differs = any(other.key == each.key and other.value != each.value for inputs in by_pool.values() for other in inputs)
+                merged[each.key] = replace(each, text=Phrase(_IN_POOL, text=each.text, name=self.names[pool])) if differs else each
+        return tuple(merged.values())
+
+    def choose_fact(self, by_pool: Mapping[int, MissingFact | None]) -> MissingFact | None:
+        """That of the busiest pool with undecided tests."""
+        for pool, fact in by_pool.items():
+            if fact:
+                return replace(fact, text=Phrase(N_("{lanes}: {warning}"), lanes=self.names[pool], warning=fact.text))
+        return None
 
     def list_warnings(self, reports: Mapping[int, Report]) -> tuple[str, ...]:
         """First what is not covered at all."""

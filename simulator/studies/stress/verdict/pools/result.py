@@ -54,6 +54,8 @@ def describe_pools(overview: Overview, found: Found, request: Mapping[str, JsonV
         {**LEGEND, **{state: text for result in found.values() for state, text in result.legend.items()}},
         seeds=seeds,
         fault_s=busiest.fault_s,
+        inputs=overview.merge_inputs({pool: result.inputs for pool, result in found.items()}),
+        missing_fact=overview.choose_fact({pool: result.missing_fact for pool, result in found.items()}),
     )
     reports = {pool: own.report for pool, own in found.items() if own.report}
     return _add_verdict(overview, found, reports, result) if len(reports) == len(found) else result
@@ -81,7 +83,7 @@ def _add_verdict(overview: Overview, found: Found, reports: Mapping[int, Report]
         " ".join(str(row.passed) for row in result.rows),
     )
     row, test, _cell = failures[0] if failures else (result.rows[0], result.tests[0], None)
-    caveat = joined(overview.name_single_servers(), overview.explain_refusals(reports))
+    caveat = joined(overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact and result.missing_fact.text)
     return replace(result, report=report, passed=passed, caveat=caveat, focus=(row.key, test.key))
 
 
