@@ -108,7 +108,8 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | logs.S
     rest = base.document.pools if base else None
     if rest is None:
         return inputs
-    if not (options.pairs or options.servers or options.objective or options.preset):
+    states_traffic = options.rate or options.service_time or (options.workers and not log)
+    if not (options.pairs or options.servers or options.objective or options.preset or states_traffic):
         return replace(inputs, document=inputs.document.model_copy(update={"pools": rest}))
     return _join([inputs, *(_combine_pool(options, Inputs(read_pool(pool)), None, None) for pool in rest.others)], rest)
 

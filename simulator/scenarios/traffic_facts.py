@@ -10,6 +10,8 @@ from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Part
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.pool_documents import join_pools, list_pools
+from simulator.scenarios.pools import Pools
 from simulator.scenarios.proxy_origin import FACT_FLAGS, Fact
 from simulator.systems.load_balancer.config import SLOTS_AT_MOST, Config
 
@@ -33,13 +35,20 @@ class StatedTraffic(Part):
 
 
 def state_traffic(document: ScenarioDocument, raw: Mapping[str, object]) -> ScenarioDocument:
-    """`document` with the numbers of a StatedTraffic, and new guesses for the others. Raises Mistake with a field below "traffic"."""
+    """`document` with the numbers of a StatedTraffic in each pool that has example traffic, and new guesses for the others.
+
+    Raises Mistake with a field below "traffic".
+    """
     stated = checked(StatedTraffic, loaded(dict(raw), "traffic"), "traffic").model_dump(exclude_none=True)
     if not stated:
         return document
-    if not has_example_traffic(document):
+    facts = {fact: stated[fact] for fact in FACT_FLAGS if fact in stated}
+    pools = [parse(pool) for pool in list_pools(document)]
+    if not any(map(has_example_traffic, pools)):
         raise Mistake("traffic", NOT_AN_EXAMPLE)
-    return _restate(document, {fact: stated[fact] for fact in FACT_FLAGS if fact in stated})
+    restated = [_restate(pool, facts) if has_example_traffic(pool) else pool.document() for pool in pools]
+    rest = document.pools or Pools()
+    return parse(join_pools(restated, rest.requests, rest.skipped))
 
 
 def has_example_traffic(document: ScenarioDocument) -> bool:
@@ -100,13 +109,14 @@ def limit_workers(config: Config) -> int:
     return min(MAX_WORKERS, SLOTS_AT_MOST // sum(group.count for group in config.servers))
 
 
-def _restate(document: ScenarioDocument, stated: Facts) -> ScenarioDocument:
+def _restate(document: ScenarioDocument, stated: Facts) -> dict[str, JsonValue]:
     config, guessed = document.options, find_guesses(document)
     assert isinstance(config, Config) and document.proxy, "it has example traffic"
     known = {fact: value for fact, value in read_facts(config).items() if fact not in guessed} | stated
     guesses = {fact: value for fact, value in guess_facts(config, known).items() if fact in guessed}
     origin = document.proxy.model_copy(update={"guesses": guesses})
-    return parse(bare(document.document()) | {"config": write_facts(config, stated | guesses), "proxy": origin.model_dump(mode="json")})
+    changes = {"config": write_facts(config, stated | guesses), "proxy": origin.model_dump(mode="json")}
+    return parse(bare(document.document()) | changes).document()
 
 
 def _count_concurrent(config: Config, workers: float) -> float:

@@ -5,6 +5,7 @@ import pytest
 from simulator.runs.models import Experiment, Recording
 from simulator.runs.scheduling import task_queue
 from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, describe_pool
+from tests.importers.proxies.test_example_traffic import import_pool
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.proxy_uploads import with_log
 from tests.web.stress import POOL, STRESS_TESTS, compute, post, start
@@ -113,3 +114,15 @@ def test_invalid_requests_name_their_field(visitor):
 def test_the_extremes_of_the_form_start_or_reach_a_limit(visitor, pool, proxy):
     response = post(visitor, STRESS_TESTS, {"pool": pool | {"proxy": proxy}})
     assert response.status_code in (201, 413), response.content
+
+
+def test_example_traffic_can_be_stated_one_number_at_a_time(visitor):
+    def list_inputs(test):
+        return {item["key"]: (item["value"], item["is_guessed"]) for item in test["stress"]["inputs"]}
+
+    first = start(visitor, {"document": import_pool("", "").document(), "traffic": {"workers": 12}})
+    assert list_inputs(first) == {"rate_per_s": (40, True), "service_ms": (100, True), "workers": (12, False)}
+    second = start(visitor, {"stress_test": first["id"], "traffic": {"service_ms": 200}})
+    assert list_inputs(second) == {"rate_per_s": (20, True), "service_ms": (200, False), "workers": (12, False)}
+    for body in ({"pool": POOL, "traffic": {"workers": 2}}, {"stress_test": first["id"], "traffic": {"workers": 0}}):
+        assert post(visitor, STRESS_TESTS, body).status_code == 400

@@ -8,6 +8,7 @@ from simulator.inputs.errors import InputError
 from simulator.inputs.simulation_inputs import Options, read_inputs
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.pool_documents import list_pools
 from simulator.scenarios.traffic_facts import find_guesses, read_facts, state_traffic
 from tests.importers.proxies.reading import read
 
@@ -82,3 +83,15 @@ def test_flags_and_arguments_state_the_same(tmp_path):
     assert distviz.load_scenario(distviz.read_proxy_config(path), traffic=stated).to_dict() == document.document()
     with pytest.raises(InputError, match=r"^--service-time "):
         read_inputs(Options(proxy_config=str(path), service_time=0))
+
+
+def test_stated_numbers_reach_every_pool(tmp_path):
+    path = tmp_path / "nginx.conf"
+    path.write_text(
+        "upstream a { server a:80; server b:80; }\nupstream b { server c:80; }\n"
+        "server { location / { proxy_pass http://a; } location /b/ { proxy_pass http://b; } }\n"
+    )
+    by_flag = read_inputs(Options(proxy_config=str(path), workers=7)).document
+    by_argument = distviz.load_scenario(distviz.read_proxy_config(path), traffic={"workers": 7}).to_dict()
+    assert [read_facts(parse(pool).options)["workers"] for pool in list_pools(by_flag)] == [7, 7]
+    assert by_argument == by_flag.document()

@@ -1,7 +1,7 @@
 """What a stress test and a search say about guessed numbers: their values, and the fact that would settle the undecided cells."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 from simulator.engine.words import N_
 from simulator.reports.sentences import counted, joined, listed, quoted
@@ -28,11 +28,6 @@ ALL_UNDECIDED = N_("there is no verdict, because every test depends on a guess")
 def describe_inputs(guesses: Guesses | None) -> tuple[Input, ...]:
     """In the order of their flags."""
     return tuple(_describe_input(guesses, fact) for fact in FACT_FLAGS if fact in guesses["facts"]) if guesses else ()
-
-
-def list_input_assumptions(guesses: Guesses | None) -> Iterator[str]:
-    """Noun phrases for those that are guesses."""
-    yield from (item.text for item in describe_inputs(guesses) if item.is_guessed)
 
 
 def find_missing_fact(flips: Mapping[int, Sequence[Flip]], tests: Sequence[StressTest]) -> MissingFact | None:

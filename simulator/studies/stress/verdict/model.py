@@ -180,7 +180,7 @@ class StressResult:
     rows: in the order in which they are shown. unused_tests: those of the suite that are not selected. basis: below the table.
     legend: the meaning of each state. focus: the keys of the row and test to select first. slo: None until it is known.
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
-    missing_fact: None unless a test is undecided. `passed` is then None too, unless another test fails.
+    inputs: of the busiest pool. missing_fact: None unless a test is undecided. `passed` is then None too, unless another test fails.
     """
 
     subject: Literal["strategies", "components", "pools"]

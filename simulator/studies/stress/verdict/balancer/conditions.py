@@ -19,7 +19,7 @@ from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.balancer.names import SERVERS, mention_row
 from simulator.studies.stress.verdict.balancer.traffic import name_victims
-from simulator.studies.stress.verdict.guesses import list_input_assumptions
+from simulator.studies.stress.verdict.guesses import describe_inputs
 from simulator.studies.stress.verdict.routes import describe_longer_limits
 
 
@@ -60,7 +60,7 @@ def list_setup_assumptions(grid: Grid) -> Iterator[str]:
     if details["has_default_slo"]:
         yield Phrase(N_("a default SLO, because the scenario has none"))
     yield from describe_longer_limits(grid.routes, details["late_ms"])
-    yield from list_input_assumptions(details.get("guesses"))
+    yield from (item.text for item in describe_inputs(details.get("guesses")))
     if details["load"] != 1:
         yield Phrase(N_("{factor}× the load"), factor=number(details["load"]))
     if details.get("example_scale", 1) != 1:
