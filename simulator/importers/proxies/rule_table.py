@@ -55,6 +55,10 @@ class Matches:
     possible: tuple[int, ...]
     certain: int | None
 
+    def list_numbers(self) -> tuple[int, ...]:
+        """The possible rules, and then the certain one."""
+        return self.possible if self.certain is None else (*self.possible, self.certain)
+
 
 def parse_regex(expression: str) -> Pattern | None:
     """None for an expression that cannot be matched in linear time."""
@@ -74,8 +78,9 @@ def list_tests(condition: Condition[Subject]) -> Iterator[Test[Subject]]:
 class RuleTable(Generic[Subject]):
     """Conditions in the order in which a proxy tries them. Each is filed under tests without which it cannot hold."""
 
-    def __init__(self, conditions: Sequence[Condition[Subject]]) -> None:
-        self._conditions = conditions
+    def __init__(self, conditions: Sequence[Condition[Subject]], ranks: Sequence[float] = ()) -> None:
+        """ranks: one for each condition, if the order among those of equal rank is not defined."""
+        self._conditions, self._ranks = conditions, ranks or range(len(conditions))
         self._uses = Counter(test for condition in conditions for test in list_tests(condition))
         self._indexes: dict[Subject, _Index[Subject]] = defaultdict(_Index)
         for test in self._uses:
@@ -109,13 +114,16 @@ class RuleTable(Generic[Subject]):
         unknown = {test for tests, index in zip(facts, self._indexes.values(), strict=True) if tests is None for test in index.tests}
         candidates = {number for test in passed | unknown for number in self._filed.get(test, ())}.union(self._unfiled)
         possible: list[int] = []
+        certain: int | None = None
         for number in sorted(number for number in candidates if number >= start):
+            if certain is not None and self._ranks[number] != self._ranks[certain]:
+                break
             holds = _evaluate(self._conditions[number], passed, unknown)
-            if holds:
-                return Matches(tuple(possible), number)
-            if holds is None:
+            if holds and certain is None:
+                certain = number
+            elif holds is not False:
                 possible.append(number)
-        return Matches(tuple(possible), None)
+        return Matches(tuple(possible), certain)
 
 
 def _evaluate(condition: Condition[Subject], passed: set[Test[Subject]], unknown: set[Test[Subject]]) -> bool | None:

@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 import pytest
 
+from simulator.importers.proxies.included_files import UPLOAD
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.routing import Choice, Request, Route
 from simulator.importers.proxies.source import text_of
@@ -147,7 +148,8 @@ def observe(product: str, generate: Callable[[random.Random, Network], Case], se
 def compare(observed: Observed, misread: Callable[[str], str] = str) -> Comparison:
     """misread: plants a bug by changing the text that distviz gets. A test may also patch the router before it calls this."""
     case = observed.case
-    router = PRODUCTS[observed.product].parse(text_of(io.BytesIO(misread(case.text).encode())), None, {})
+    files = {f"{UPLOAD}/{name}": text.encode() for name, text in case.files.items()}
+    router = PRODUCTS[observed.product].parse(text_of(io.BytesIO(misread(case.text).encode())), UPLOAD if files else None, files)
     choices = [router.choose_route(probe.known or probe.request) for probe in case.probes]
     wrong = [
         (probe, taken, choice)

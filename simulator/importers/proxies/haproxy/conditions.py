@@ -15,10 +15,10 @@ from simulator.importers.proxies.selection import Words
 OPEN = Test[Sample](is_open=True)
 ALWAYS = Group[Sample]("all")
 
+_STANDARD_METHODS = ("CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "POST", "PUT", "TRACE")
 _PREDEFINED = {
-    **{f"METH_{name}": f"method {name}" for name in ("CONNECT", "DELETE", "OPTIONS", "POST", "PUT", "TRACE")},
+    **{f"METH_{name}": f"method {name}" for name in _STANDARD_METHODS},
     "METH_GET": "method GET HEAD",
-    "METH_HEAD": "method HEAD",
     "TRUE": "always_true",
     "FALSE": "always_false",
     "WAIT_END": "wait_end",
@@ -112,7 +112,10 @@ def _split_acl(words: Words, line: int = 0) -> Requirement:
         ignores_case |= flag == "-i"
         method = argument if flag == "-m" else "unknown" if flag == "-M" else method
         files += [argument] * (flag == "-f")
-    return Requirement(expression, method, ignores_case, files, list(words[position:]), line)
+    values = list(words[position:])
+    if expression == "method" and "-m" not in words[:position]:  # even -i does not make `get` match
+        values = [value for value in values if value.isupper() or value.upper() not in _STANDARD_METHODS]
+    return Requirement(expression, method, ignores_case, files, values, line)
 
 
 def _split_terms(words: Words) -> Iterator[list[tuple[str | tuple[str, ...], bool]]]:

@@ -24,6 +24,11 @@ class Switch(NamedTuple):
     causes: frozenset[Unevaluated] = frozenset()
 
     @property
+    def backend(self) -> str:
+        """Its name as it is written."""
+        return "".join(self.line.words[1:2])
+
+    @property
     def is_default(self) -> bool:
         """Whether it takes the requests that no `use_backend` does."""
         return self.line.words[0] != "use_backend"
@@ -68,6 +73,7 @@ class Frontend:
         self._unset: State = {name: () for name in self.rules.variables if name.startswith(("txn.", "req."))}
         read = self._list_read_fields()
         self.may_get_http = not self.is_tcp or bool(read & {"sni", "hello_sni"}) or any(each.port in _WEB_PORTS for each in listeners)
+        self.reads_request = not read <= {"tls", "port"}
         tells_tls, tells_port = bool(read & {"tls", "sni"}), "port" in read
         self.listeners = list(dict.fromkeys(Listener(tls if tells_tls else None, port if tells_port else None) for tls, port in listeners))
 
@@ -77,7 +83,7 @@ class Frontend:
         if state is None:
             return Trace(self, passage), None
         matches = self._table.match(partial(read_from, state))
-        met = (number for number in (*matches.possible, matches.certain) if number in self._computed) if self._computed else ()
+        met = (number for number in matches.list_numbers() if number in self._computed) if self._computed else ()
         return Trace(self, passage, matches, tuple((number, self._computed[number].read(state)) for number in met)), state
 
     def _describe(self, request: Request, listener: Listener) -> State:

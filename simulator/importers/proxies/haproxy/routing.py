@@ -6,18 +6,18 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.haproxy.conditions import Acls, Requirement
-from simulator.importers.proxies.haproxy.frontends import Frontend, Switch, Trace
+from simulator.importers.proxies.haproxy.frontends import Frontend, Listener, Switch, Trace
 from simulator.importers.proxies.haproxy.naming import classify, name_route
 from simulator.importers.proxies.haproxy.rules import REQUEST_FIELDS, Passage, RequestRules, split_condition
 from simulator.importers.proxies.haproxy.samples import Format, Samples, State
-from simulator.importers.proxies.haproxy.syntax import Section
+from simulator.importers.proxies.haproxy.syntax import PROXIES, Section
 from simulator.importers.proxies.routing import Choice, Kind, Request, Route, Unevaluated
 from simulator.importers.proxies.rule_table import CACHE_SIZE, Texts
 from simulator.scenarios.mistake import Mistake
 
 _ANY_REQUEST = Request("", "", "")
 _UNKNOWN_STATE: State = dict.fromkeys(REQUEST_FIELDS)
-_MAX_COMPARISONS = 200_000
+_MAX_COMPARISONS = 500_000
 
 
 class Way(NamedTuple):
@@ -35,16 +35,21 @@ class Routing:
     def __init__(self, sections: Sequence[Section], pools: Mapping[str, Section], samples: Samples) -> None:
         self._samples, self._comparisons = samples, 0
         self._backends = {section.name: section for section in sections if section.kind in ("backend", "listen")}
+        proxies = [section for section in sections if section.kind in PROXIES]
+        self._compare(sum(len(defaults.lines) + 1 for section in proxies for defaults in section.with_defaults()[:-1]))
         self._find_rules = cache(self._parse_rules)
         self._pools = {name for name in pools if not _is_disabled(pools[name]) and self._find_rules(name).run(_UNKNOWN_STATE)[0]}
         accepting = [section for section in sections if section.kind in ("frontend", "listen") and not _is_disabled(section)]
         self.ways: dict[str, list[Way]] = {}
         self._routes: dict[tuple[Frontend, int], dict[str, Route]] = {}
         self._frontends: list[Frontend] = []
-        self._compare(sum(len(defaults.lines) for section in accepting for defaults in section.with_defaults()[:-1]) // 10)
+        self._may_lack_servers: set[int] = set()
         for section in accepting:
             self._add_frontend(Frontend(section, samples))
         self._frontends = [frontend for frontend in self._frontends if frontend.may_get_http] or self._frontends
+        entrances = [(frontend, listener) for frontend in self._frontends for listener in frontend.listeners]
+        self._varying = [(frontend, listener) for frontend, listener in entrances if frontend.reads_request]
+        self._fixed = {each: each[0].trace(_ANY_REQUEST, each[1])[0] for each in entrances if not each[0].reads_request}
         self._decide_cached = lru_cache(CACHE_SIZE)(self._decide)
         self._unevaluated = sorted(self._find_unevaluated(), key=lambda rule: rule.line)
 
@@ -58,13 +63,13 @@ class Routing:
 
     def choose_route(self, request: Request) -> Choice:
         """A request does not show its port, so it is followed from each listener."""
-        traced = [frontend.trace(request, listener) for frontend in self._frontends for listener in frontend.listeners]
-        choice, passed = self._decide_cached(tuple(trace for trace, _ in traced))
-        if len(choice.routes) != 1 or not self._find_rules(choice.routes[0].pool).rules:
+        choice, passed = self._decide_cached(tuple(frontend.trace(request, listener)[0] for frontend, listener in self._varying))
+        if len(choice.routes) != 1:
             return choice
-        rules = self._find_rules(choice.routes[0].pool)
-        is_listen = self._backends[choice.routes[0].pool].header.number == choice.routes[0].line
-        return choice if is_listen else _pass_backend(choice, [rules.run(traced[index][1] or _UNKNOWN_STATE) for index in passed])
+        backend, rules = self._backends[choice.routes[0].pool], self._find_rules(choice.routes[0].pool)
+        if not rules.rules or backend.header.number == choice.routes[0].line:  # a listen section's rules are passed only once
+            return choice
+        return _pass_backend(choice, [rules.run(frontend.trace(request, listener)[1] or _UNKNOWN_STATE) for frontend, listener in passed])
 
     def _parse_rules(self, backend: str) -> RequestRules:
         lines = self._backends[backend].list_all_lines()
@@ -92,13 +97,15 @@ class Routing:
         name, kind = name_route(alternatives, written), classify(alternatives)
         if switch.is_default and frontend.is_tcp:
             name = frontend.section.name
-        for pool, keys in (self._list_meant(switch.computed) if switch.computed else {switch.line.words[1]: []}).items():
+        for pool, keys in (self._list_meant(switch.computed) if switch.computed else {switch.backend: []}).items():
             if pool in self._pools:
                 ways = self.ways.setdefault(pool, [])
                 own_name, own_kind = _describe_keys(keys) if keys else (pool if switch.computed and not written else name, kind)
                 route = Route(pool, len(ways), own_name, own_kind, "", switch.line.number)
                 ways.append(Way(route, frontend.section, switch, [each for required in alternatives for each in required]))
                 yield ways[-1]
+            elif pool in self._backends:
+                self._may_lack_servers.add(switch.line.number)
 
     def _list_meant(self, name: Format) -> dict[str, list[str]]:
         """The backends that a computed name may stand for, each with the keys of the map that lead to it."""
@@ -122,31 +129,31 @@ class Routing:
         numbers = [*trace.matches.possible, trace.matches.certain]
         falls_back = False
         for number in numbers:
-            names = None if number is None else computed.get(number, (switches[number].line.words[1],))
+            names = None if number is None else computed.get(number, (switches[number].backend,))
             is_missing = number in computed and not (names and names[0] in self._backends)
             falls_back |= is_missing
             if not (is_missing and names):
                 yield number, names
         if falls_back:
-            yield from ((number, (switches[number].line.words[1],)) for number in trace.frontend.defaults)
+            yield from ((number, (switches[number].backend,)) for number in trace.frontend.defaults)
             if not trace.frontend.has_default:
                 yield None, None
 
-    def _decide(self, traces: tuple[Trace, ...]) -> tuple[Choice, list[int]]:
-        """Also returns the numbers of the traces that reach a pool.
+    def _decide(self, varying: tuple[Trace, ...]) -> tuple[Choice, list[tuple[Frontend, Listener]]]:
+        """Also returns the listeners from which the request reaches a pool.
 
         A listener that has no route for the request, or sends it to HTTPS, counts only if no other passes it on.
         """
-        choices = [self._decide_trace(trace) for trace in traces]
-        passed = [index for index, choice in enumerate(choices) if choice.routes]
+        traces = self._fixed | dict(zip(self._varying, varying, strict=True))
+        choices = [self._decide_trace(trace) for trace in traces.values()]
+        passed = [entrance for entrance, choice in zip(traces, choices, strict=True) if choice.routes]
         routes = {route for choice in choices for route in choice.routes}
         causes = {cause for choice in choices for cause in choice.unevaluated}
         if len({choice[:2] for choice in choices if choice.routes or choice.may_answer}) > 1:
-            causes.update(map(_name_listeners, (trace.frontend for trace in traces)))
+            causes.update(map(_name_listeners, self._frontends))
         may_answer = not routes or any(choice.may_answer for choice in choices)
         if len(routes) > 1:
-            answering = [rule for pool in {route.pool for route in routes} for rule in self._find_rules(pool).rules if rule.may_answer]
-            may_answer |= bool(answering)
+            may_answer |= any(rule.may_answer for route in routes for rule in self._find_rules(route.pool).rules)
         return _build_choice(routes, may_answer, causes), passed
 
     def _decide_trace(self, trace: Trace) -> Choice:
@@ -161,20 +168,17 @@ class Routing:
                 continue
             switch, known = trace.frontend.switches[number], self._routes.get((trace.frontend, number), {})
             routes.update(known.values() if names is None else [known[names[0]]] if names[0] in known else [])
-            may_answer |= not self._pools.issuperset(names or self._list_possible(switch))
+            may_answer |= names[0] not in self._pools if names else switch.line.number in self._may_lack_servers
             if (trace.matches and number != trace.matches.certain) or computed.get(number, ()) is None:
                 causes |= switch.causes
         return Choice(tuple(sorted(routes)), may_answer or (may_miss and bool(routes)), tuple(causes))
-
-    def _list_possible(self, switch: Switch) -> list[str]:
-        """The backends without servers that a computed name may stand for."""
-        first, last = (switch.computed.texts[0], switch.computed.texts[-1]) if switch.computed else ("", "")
-        return [name for name in self._backends.keys() - self._pools if name.startswith(first) and name.endswith(last)]
 
     def _find_unevaluated(self) -> set[Unevaluated]:
         sections = [*(frontend.rules for frontend in self._frontends), *map(self._find_rules, self.ways)]
         causes = {cause for rules in sections for rule in rules.rules if rule.effect != "change" for cause in rule.causes}
         causes.update(cause for frontend in self._frontends for switch in frontend.switches for cause in switch.causes)
+        named = (switch for frontend in self._frontends for switch in frontend.switches if not switch.computed)
+        causes.update(_name_rule(switch) for switch in named if switch.backend not in self._backends)
         if sum(len(frontend.listeners) for frontend in self._frontends) > 1:
             causes.update(map(_name_listeners, self._frontends))
         return causes
@@ -183,6 +187,11 @@ class Routing:
 def _is_disabled(section: Section) -> bool:
     states = [line.words[0] for each in section.with_defaults() for line in each.lines if line.words in (["enabled"], ["disabled"])]
     return states[-1:] == ["disabled"]
+
+
+def _name_rule(switch: Switch) -> Unevaluated:
+    """One whose backend is in another file."""
+    return Unevaluated(switch.line.words[0], "", switch.line.number)
 
 
 def _name_listeners(frontend: Frontend) -> Unevaluated:

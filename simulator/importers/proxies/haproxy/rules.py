@@ -19,6 +19,7 @@ _STAGES = ("tcp-request connection", "tcp-request session", "tcp-request content
 _ANSWERS = ("deny", "reject", "tarpit", "silent-drop", "auth", "return", "redirect", "use-service")
 _SET_VARIABLE = re.compile(r"(set-var|set-var-fmt|unset-var)\(([^,)]*)(,?).*")
 _UNKNOWN = Format(("", ""), (None,))
+_ABSENT = Sample(converters=(lambda _: (),))
 _DEFAULT_STATS_URI = "/haproxy?stats"
 _BUFFER_SIZE = 16_384
 _REPLACED = {"replace-path": "path", "replace-pathq": "pathq", "replace-uri": "url"}
@@ -98,6 +99,8 @@ class RequestRules:
         if effect is None:
             return None
         condition = self._acls.parse_condition(written)
+        if action[0] == "redirect" and _leads_to_https("".join(action[2:3]), condition):
+            effect = "to_https"
         if action[0] == "cache-use":
             condition = Group("all", [condition, self._acls.parse_condition(["if", "{", "method", "GET", "HEAD", "}"])])
         if subject := _REPLACED.get(action[0]):
@@ -116,13 +119,17 @@ class RequestRules:
         if found := _SET_VARIABLE.fullmatch(name):
             self.variables.add(found[2])
             parsed = self._samples.parse_format(value) if found[1] == "set-var-fmt" else self._samples.parse(value)
-            yield found[2], parsed if parsed and not found[3] and found[1] != "unset-var" else _UNKNOWN
-        elif name in ("set-path", "set-method"):
-            yield name.removeprefix("set-"), self._samples.parse_format(value)
+            yield found[2], _ABSENT if found[1] == "unset-var" else parsed if parsed and not found[3] else _UNKNOWN
+        elif name == "set-path":
+            yield "path", self._samples.parse_format(value)
+        elif name == "set-method":  # in 2.6, ACLs still see the old one, which the manual does not promise
+            yield "method", _UNKNOWN
         elif name in ("set-pathq", "set-uri", "replace-pathq", "replace-uri", "normalize-uri"):
             yield from (("path", _UNKNOWN), ("query", _UNKNOWN))
-        elif name in ("set-query", "replace-path"):
-            yield name.partition("-")[2], _UNKNOWN
+        elif name == "set-query":
+            yield "query", self._samples.parse_format(f"?{value}")
+        elif name == "replace-path":
+            yield "path", _UNKNOWN
         elif re.fullmatch("(?:set|add|del|replace)-(?:header|value)", name) and "".join(action[1:2]).lower() == "host":
             yield "host", self._samples.parse_format(value) if name == "set-header" else _UNKNOWN
 
@@ -162,9 +169,13 @@ def _list_actions(lines: Sequence[Line]) -> Iterator[tuple[str, Line, Words]]:
         yield "stats", stats, ["return", "if", "{", "pathq", "-m", "beg", "--", prefix, "}", "{", "method", "GET", "HEAD", "POST", "}"]
 
 
+def _leads_to_https(target: str, condition: Condition[Sample]) -> bool:
+    """Whether a redirect sends the client to the same site with TLS."""
+    tests_tls = any("tls" in sample.fields for test in list_tests(condition) for sample in test.subjects)
+    return target == "https" or target.startswith("https://%[") or (target.startswith("https://") and tests_tls)
+
+
 def _find_effect(action: Words) -> Effect | None:
-    if action[0] == "redirect" and any(word == "https" or word.startswith("https://%[") for word in action[2:3]):
-        return "to_https"
     if action[0] in _ANSWERS:
         return "answer"
     if action[0] in ("allow", "accept"):
@@ -178,7 +189,7 @@ def _run_stage(rules: Sequence[Rule], table: RuleTable[Sample], state: State, me
     start = 0
     while True:
         matches = table.match(partial(read_from, state), start)
-        for number in (*matches.possible, *([] if matches.certain is None else [matches.certain])):
+        for number in matches.list_numbers():
             rule, is_certain = rules[number], number == matches.certain
             if rule.effect == "change":
                 changed = _apply_changes(rule, state)
@@ -195,8 +206,14 @@ def _run_stage(rules: Sequence[Rule], table: RuleTable[Sample], state: State, me
 
 def _apply_changes(rule: Rule, state: State) -> State:
     """A sample without a value leaves a variable as it is."""
-    values = {field: value.read(state) for field, value in rule.changes}
-    return {**state, **{field: _limit(texts) for field, texts in values.items() if texts != ()}}
+    changed = dict(state)
+    for field, value in rule.changes:
+        texts = value.read(state)
+        if value is _ABSENT:
+            changed[field] = ()
+        elif texts != ():
+            changed[field] = _limit(texts)
+    return changed
 
 
 def _limit(texts: Texts) -> Texts:

@@ -164,9 +164,8 @@ def _list_parameter(name: str, query: str) -> Texts:
 
 
 def _pick_field(number: int, delimiters: str, skips_empty: bool, text: str) -> Texts:
-    """Releases differ in whether a missing field is empty or absent."""
     fields = [field for field in re.split(f"[{re.escape(delimiters)}]", text) if field or not skips_empty]
-    return (fields[number - 1 if number > 0 else number],) if abs(number) <= len(fields) else None
+    return (fields[number - 1 if number > 0 else number],) if abs(number) <= len(fields) else ()
 
 
 _PLAIN_CONVERTERS: dict[str, Converter] = {

@@ -14,7 +14,7 @@ from simulator.importers.proxies.traefik.rules import OPEN, Matcher, Rules, Synt
 from simulator.importers.proxies.traefik.services import MAX_DEPTH, named
 from simulator.importers.proxies.tree import Value
 
-_MAY_ANSWER = ("basicauth", "digestauth", "forwardauth", "ipallowlist", "ipwhitelist", "plugin")
+_MAY_ANSWER = ("", "redirectregex", "redirectscheme", "basicauth", "digestauth", "forwardauth", "ipallowlist", "ipwhitelist", "plugin")
 _REWRITES = ("addprefix", "stripprefix", "stripprefixregex", "replacepath", "replacepathregex")
 _NAMED_AT_MOST = 3
 
@@ -89,13 +89,10 @@ class RouterReader:
         for kind, options in (each for listed in lists for each in self._expand(protocol, listed, 0)):
             place = Unevaluated("middlewares", "", options.line)
             search = self._compile(options.at("regex").text) if kind == "redirectregex" and not is_rewritten else None
+            keeps_scheme = kind == "redirectscheme" and router.has_tls and options.at("scheme").text == "https"
             if search:
                 router.redirects.append((search, place))
-            elif (
-                kind in _MAY_ANSWER
-                or kind in ("", "redirectregex")
-                or (kind == "redirectscheme" and (not router.has_tls or options.at("scheme").text != "https"))
-            ):
+            elif kind in _MAY_ANSWER and not keeps_scheme:
                 router.doubts.append(place)
             is_rewritten |= kind in _REWRITES
 
