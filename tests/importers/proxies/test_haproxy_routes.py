@@ -61,7 +61,9 @@ def test_what_only_responds_by_itself_has_no_route():
 
 
 def test_a_redirect_to_https_does_not_hide_the_secure_listener():
-    configuration = parse("frontend f", "bind :80", "bind :443 ssl", "http-request redirect scheme https unless { ssl_fc }", "default_backend web")
+    configuration = parse(
+        "frontend f", "bind :80", "bind :443 ssl", "http-request redirect scheme https unless { ssl_fc }", "default_backend web"
+    )
     assert choose(configuration) == (["web"], [])
 
 
@@ -81,7 +83,11 @@ def test_the_server_name_of_a_tcp_connection_is_the_host():
         "frontend f\n mode tcp\n bind :8443\n tcp-request content accept if { req.ssl_hello_type 1 }",
         "use_backend api if { req.ssl_sni -i api.example.com }\n default_backend web",
     )
-    assert [choose(configuration, host=host)[0] for host in ("API.example.com:8443", "example.com", "")] == [["api"], ["web"], ["api", "web"]]
+    assert [choose(configuration, host=host)[0] for host in ("API.example.com:8443", "example.com", "")] == [
+        ["api"],
+        ["web"],
+        ["api", "web"],
+    ]
 
 
 @pytest.mark.parametrize(
@@ -134,7 +140,9 @@ def test_too_many_computed_names_are_refused():
 @pytest.mark.slow
 def test_a_selection_does_not_grow_with_the_file():
     def parse_sites(count):
-        rules = (f"use_backend p{number // 10} if {{ hdr(host) h{number // 10} }} {{ path_beg /{number % 10}/ }}" for number in range(count))
+        rules = (
+            f"use_backend p{number // 10} if {{ hdr(host) h{number // 10} }} {{ path_beg /{number % 10}/ }}" for number in range(count)
+        )
         return parse("frontend f", *rules, pools=[f"p{number}" for number in range(count // 10)])
 
     small, large = parse_sites(500), parse_sites(5000)

@@ -9,9 +9,8 @@ from urllib.parse import parse_qsl, unquote
 from simulator.engine.words import N_
 from simulator.importers.proxies.matching import split_host
 from simulator.importers.proxies.routing import Choice, Request, Route, Unevaluated
-from simulator.importers.proxies.rule_table import CACHE_SIZE, Group, Matches, RuleTable, Texts, list_tests
+from simulator.importers.proxies.rule_table import CACHE_SIZE, Matches, RuleTable, Texts, list_tests
 from simulator.importers.proxies.traefik.routers import Router, RouterReader
-from simulator.importers.proxies.traefik.rules import OPEN
 from simulator.importers.proxies.tree import Value
 from simulator.scenarios.mistake import Mistake
 
