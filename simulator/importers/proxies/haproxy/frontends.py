@@ -88,7 +88,8 @@ class Frontend:
 
     def _describe(self, request: Request, listener: Listener) -> State:
         name = (remove_port(request.host),) if request.host else None
-        state = {**self._unset, **listener._asdict(), "sni": {("1",): name, ("0",): ()}.get(listener.tls or ())}
+        server_name = name if listener.tls == ("1",) else () if listener.tls else None
+        state = {**self._unset, **listener._asdict(), "sni": server_name}
         if self.is_tcp:
             return state | {"hello": ("1",), "hello_sni": name}
         state |= {"host": (request.host,) if request.host else None, "method": (request.method,) if request.method else None}
@@ -110,7 +111,7 @@ class Frontend:
         return switches + [Switch(self.section.header, ALWAYS)] * (self.section.kind == "listen")
 
     def _list_read_fields(self) -> set[str]:
-        conditions = [rule.condition for rule in (*self.rules.rules, *self.switches)]
+        conditions = [*(rule.condition for rule in self.rules.rules), *(switch.condition for switch in self.switches)]
         values = [*self._computed.values(), *(value for rule in self.rules.rules for _, value in rule.changes)]
         samples = {sample for condition in conditions for test in list_tests(condition) for sample in test.subjects}
         samples.update(sample for value in values for sample in (value.samples if isinstance(value, Format) else [value]) if sample)

@@ -110,7 +110,7 @@ class Samples:
         if name == "regsub" and arguments[1:] == [""] and re.fullmatch(r":(?:\[0-9\]|\\d|\.)[*+]\$?", arguments[0]):
             return _PLAIN_CONVERTERS["host_only"]
         table = self._find_map(name, arguments)
-        return table and (lambda text: table.look_up(text) or tuple(arguments[1:]))
+        return (lambda text: table.look_up(text) or tuple(arguments[1:])) if table else None
 
 
 def _split_calls(expression: str) -> list[tuple[str, list[str]]]:

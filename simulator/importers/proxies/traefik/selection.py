@@ -47,7 +47,7 @@ class Configuration:
     def _find_pools(self) -> dict[tuple[str, str], str]:
         """The services that have servers, or pass requests to one that has."""
         own = {(protocol, name.removesuffix("@tcp")): name for name, (protocol, _) in self._services.items()}
-        pools = {}
+        pools: dict[tuple[str, str], str] = {}
         for protocol, parents in self._parents.items():
             services = self._root.at(protocol, "services").fields
             balancers = [name for name, service in services.items() if service.at("loadBalancer", "servers").listed()]
