@@ -30,9 +30,10 @@ EXPORTS = [{"method": "GET", "share": 199}, {"method": "GET", "route": 1, "share
 
 
 def plan_logged(given_ms=None):
-    """98 % take 150 ms, a few 2 ms, and a few 30 s."""
+    """98 % take 150 ms, a few 2 ms, and a few 30 s. Three requests of the busiest kind take a minute."""
     kinds = [0] * 980 + [1] * 5 + [2] * 15
     recording = Recording(range(1000), [(150, 2, 30_000)[kind] * MS for kind in kinds])
+    recording.demand_ns[:3] = [60 * S] * 3
     recording.kind = np.array(kinds)
     classes = [
         {"kind": 2, "route": 1, "method": "POST"},

@@ -32,7 +32,7 @@ def find_slowest_ms(config: Config, inputs: Mapping[str, object], quantile: floa
 
 
 def list_class_times(config: Config, inputs: Mapping[str, object], quantile: float) -> list[ClassTimes]:
-    """For each request class, from its own recorded requests."""
+    """For each request class, from its own recorded requests. The mean leaves out those above the quantile, such as a rare export."""
     recorded = laws.recorded_requests(config, dict(inputs))
     demands_ns, overhead_ms = _list_demands_ns(config, recorded), _find_overhead_ms(config, quantile)
     classes = recorded[KIND_ROW] if len(recorded) > KIND_ROW else np.full(len(demands_ns), -1)
@@ -46,8 +46,9 @@ def list_class_times(config: Config, inputs: Mapping[str, object], quantile: flo
             continue
         is_recorded, scale = config.service.law == "recorded", kind.demand / MS / speed
         own_ns = demands_ns[is_own] if is_recorded else demands_ns
-        mean_ns = own_ns.mean() if is_recorded else laws.mean_demand_ns(config.service, recorded)
-        times.append(ClassTimes(float(requests), float(scale * mean_ns), float(scale * np.quantile(own_ns, quantile) + overhead_ms)))
+        slowest_ns = np.quantile(own_ns, quantile)
+        mean_ns = own_ns[own_ns <= slowest_ns].mean() if is_recorded else laws.mean_demand_ns(config.service, recorded)
+        times.append(ClassTimes(float(requests), float(scale * mean_ns), float(scale * slowest_ns + overhead_ms)))
     return times
 
 
