@@ -23,7 +23,7 @@ class LocatedConfiguration:
     def select(self, name: str, position: int | None = None) -> Selection:
         """What applies to one upstream. Raises Mistake."""
         with relocate_errors(self._places.locate_line):
-            selection = self._joined.select(name) if position is None else self._joined.select(name, position)
+            selection = self._joined.select(name, position)
         if not selection.places.parts:  # Envoy's also has the files that the joined ones name
             selection.places = self._places
         return selection

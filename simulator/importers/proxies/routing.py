@@ -3,6 +3,11 @@
 from enum import IntEnum
 from typing import NamedTuple, Protocol
 
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake, Phrase
+
+MAX_ROUTES = 20_000
+
 
 class Kind(IntEnum):
     """How much of a site's traffic a route usually carries, most first. It matters only where there is no log.
@@ -75,3 +80,10 @@ class Router(Protocol):
 
     def list_unevaluated(self) -> list[Unevaluated]:
         """The rules that can leave a choice open."""
+
+
+def check_route_count(count: int) -> None:
+    """Raise Mistake (413) for more routes than are read."""
+    if count > MAX_ROUTES:
+        sentence = N_("The configuration has more than {most:,} routes. Use the file of one site.")
+        raise Mistake("file", Phrase(sentence, most=MAX_ROUTES), status=413)

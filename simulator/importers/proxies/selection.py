@@ -48,7 +48,7 @@ class Selection:
     """The directives that apply to an upstream, outer blocks first, and the findings about what was left out.
 
     originals: one for each directive. addresses: one for each server, as written. logged_as: the same, as the access log has them.
-    log_formats: the format strings of the whole file. others_logged_as: NGINX's servers of other upstreams.
+    log_formats: the format strings of the whole file.
     host: the Host header of the requests, if the file names one. is_https: whether the file shows that clients use HTTPS.
     places: lines count through the joined files of a folder, until this finds their own.
     routes: the own directives of each route to these servers, by position; empty if the product's routes have none.
@@ -63,7 +63,6 @@ class Selection:
     addresses: list[str] = field(default_factory=list)
     logged_as: list[str] = field(default_factory=list)
     log_formats: list[str] = field(default_factory=list)
-    others_logged_as: list[str] = field(default_factory=list)
     host: str = ""
     is_https: bool = False
     places: Places = field(default_factory=Places)

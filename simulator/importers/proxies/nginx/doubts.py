@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from simulator.importers.proxies.nginx import vocabulary
+from simulator.importers.proxies.nginx.levels import Levels
 from simulator.importers.proxies.nginx.locations import Route
 from simulator.importers.proxies.nginx.syntax import Node
 
@@ -22,29 +22,15 @@ def may_be_upstream(target: str, route: Route, top: list[Node]) -> bool:
     return any(node.name == "include" for node in level)
 
 
-def find_long_lived(routes: Sequence[Route], top: list[Node]) -> Iterator[Node]:
-    """The directives that show that a route may hold a connection without work."""
-    settings: dict[int, dict[str, list[Node]]] = {}
+def find_long_lived(routes: Sequence[Route], levels: Levels) -> Iterator[Node]:
+    """The directives that show that a route may hold a connection without work. A block with any header inherits none."""
     for route in routes:
-        effective: dict[str, list[Node]] = {}
-        for block in (None, *route.blocks):
-            if id(block) not in settings:
-                settings[id(block)] = _index(top if block is None else block.block or [])
-            effective |= settings[id(block)]
         module = route.node.name.removesuffix("_pass")
         if module == "grpc" or (route.owner is not None and route.owner is route.server):
             yield route.node
         for name in ("set_header", "buffering", "request_buffering"):
-            yield from effective.get(f"{module}_{name}", ())
-
-
-def _index(nodes: list[Node]) -> dict[str, list[Node]]:
-    """By name, the directives that keep connections open. An empty list still overrides, as any header does all inherited ones."""
-    found: dict[str, list[Node]] = {}
-    for node in nodes:
-        if vocabulary.key([node.name]) in ("*_set_header", "*_buffering", "*_request_buffering"):
-            found.setdefault(node.name, []).extend([node] if _keeps_open(node) else [])
-    return found
+            found = (levels.list_named(block, f"{module}_{name}") for block in (*reversed(route.blocks), None))
+            yield from filter(_keeps_open, next(filter(None, found), ()))
 
 
 def _keeps_open(node: Node) -> bool:

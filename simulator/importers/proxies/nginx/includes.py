@@ -3,6 +3,7 @@
 import glob
 import posixpath
 import re
+from collections.abc import Iterable
 from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -15,6 +16,7 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.proxy_origin import Finding
 
+_LISTED = 50
 _INCLUDE_COST = 200
 """What each inclusion adds to the expanded size, so that empty files cannot be included without end."""
 _HEADER = re.compile(r"^# configuration file (.+):[ \t]*\n", re.M)
@@ -39,11 +41,22 @@ class Includes:
         self._matches: dict[str, list[str]] = {}
         self._comparisons = 0
         self.findings: dict[tuple[str, int], Finding] = {}
+        self._by_label: dict[str, list[Finding]] = {}
+        self._missing: list[Finding] = []
 
     def tree(self) -> list[Node]:
         """The main file with each `include` replaced by the directives of its files. One whose files were not read stays."""
         path = self._main_path
         return self._expanded(parse(self._main, redaction.file_label(path, 1) if path else "", path), (path,), 0)
+
+    def list_findings(self, labels: Iterable[str]) -> list[Finding]:
+        """Those on the main file and on the files with these labels, and the first on files that were not read."""
+        if not self._by_label:
+            for found in self.findings.values():
+                self._by_label.setdefault(found.file, []).append(found)
+            self._missing = [found for found in self.findings.values() if found.reason == "not_included"][:_LISTED]
+        own = (found for label in dict.fromkeys(["", *labels]) for found in self._by_label.get(label, [])[:_LISTED])
+        return list({id(found): found for found in (*own, *self._missing)}.values())
 
     def _expanded(self, nodes: list[Node], chain: tuple[str, ...], depth: int, parent: str = "http") -> list[Node]:
         result: list[Node] = []

@@ -5,7 +5,7 @@ the position of the simulated route. A block ends with `}`, a `*_pass` has its r
 """
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from simulator.importers.proxies.nginx import vocabulary
@@ -31,6 +31,7 @@ DEFAULTS: dict[str, Value] = {
 }
 MAX_LENGTH = 1000
 
+_LOCATIONS_DRAWN = 200
 _END = ["}"]
 
 
@@ -70,6 +71,7 @@ def draw_outline(top: list[Node], routes: Sequence[Route], simulated: Route, sha
     outermost = simulated.blocks[0] if simulated.blocks and simulated.blocks[0].name in ("http", "stream") else None
     servers = {id(route.server) for route in routes}
     nodes = [node for node in (outermost.block or [] if outermost else top) if node.name != "server" or id(node) in servers]
+    nodes = [_thin_out(node, routes) if node.name == "server" else node for node in nodes]
     own = list(_draw(simulated.owner.block or [], roles)) if simulated.owner else []
     around = [nodes, *(block.block or [] for block in simulated.blocks)]
     has_unread = any(node.name == "include" for level in around for node in level)
@@ -136,6 +138,20 @@ def find_defaults(directives: Sequence[Directive]) -> dict[str, Value]:
     """What applies to a route without directives."""
     is_stream = any(directive.words == ["stream"] for directive in directives)
     return DEFAULTS | {CONDITIONS: ("on",)} if is_stream else DEFAULTS
+
+
+def _thin_out(server: Node, routes: Sequence[Route]) -> Node:
+    """In a large server, one location stands for those without a route to this pool, so that no line is written where they inherit it."""
+    nodes = server.block or []
+    if len(nodes) <= _LOCATIONS_DRAWN:
+        return server
+    own = {id(block) for route in routes for block in route.blocks}
+    others = [node for node in nodes if node.name == "location" and id(node) not in own]
+    if len(others) <= _LOCATIONS_DRAWN:
+        return server
+    passes = [replace(others[0], raw=[name], block=None) for name in sorted({route.node.name for route in routes})]
+    kept = [node for node in nodes if node.name != "location" or id(node) in own]
+    return replace(server, block=[*kept, replace(others[0], block=passes)])
 
 
 def _draw(nodes: list[Node], roles: Mapping[int, str]) -> Iterator[tuple[Node, Words]]:

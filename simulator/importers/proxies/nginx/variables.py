@@ -6,10 +6,11 @@ from itertools import islice
 
 from simulator.importers.proxies.nginx.syntax import Node
 
-MAX_VALUES, MAX_LENGTH, MAX_SUBSTITUTIONS = 20, 500, 10
+MAX_VALUES, MAX_LENGTH, MAX_SUBSTITUTIONS = 1000, 500, 10
 
 _VARIABLE = re.compile(r"\$\{?(\w+)\}?")
-_TABLES = ("map", "split_clients", "geo")
+_AUTHORITY = re.compile(r"(?:[\w${}]*+://)?.*?(?=[/?]|\$\{?(?:request_uri|uri|is_args)\b|\Z)", re.S)
+TABLES = ("map", "split_clients", "geo")
 
 Values = dict[str, list[str]]
 
@@ -23,15 +24,15 @@ class Variables:
         self._in_server: dict[int, Values] = {}
         self._assigned: dict[int, tuple[Values, Values]] = {}
         for node, blocks in nodes:
-            if node.name in _TABLES and node.block and len(node.raw) > 1:
+            if node.name in TABLES and node.block and len(node.raw) > 1:
                 entries = [entry.arguments[0] for entry in node.block if len(entry.raw) == 2 and entry.name != "include"]
-                self._tables[_name(node.arguments[-1])] = list(dict.fromkeys(entries))[:MAX_VALUES]
+                self._tables[read_name(node.arguments[-1])] = list(dict.fromkeys(entries))[:MAX_VALUES]
             elif _is_set(node):
-                self._in_server.setdefault(id(_server(blocks)), {}).setdefault(_name(node.arguments[0]), []).append(node.arguments[1])
+                self._in_server.setdefault(id(_server(blocks)), {}).setdefault(read_name(node.arguments[0]), []).append(node.arguments[1])
 
     def expanded(self, text: str, blocks: Sequence[Node]) -> list[str]:
-        """All that `text` can mean inside `blocks`. Variables that the file does not define stay as they are."""
-        texts = [text[:MAX_LENGTH]]
+        """All that `text` can mean inside `blocks`, up to its path. Variables that the file does not define stay as they are."""
+        texts = [cut_path(text[:MAX_LENGTH])]
         for _ in range(MAX_SUBSTITUTIONS):
             filled = list(dict.fromkeys(islice((result for text in texts for result in self._filled(text, blocks)), MAX_VALUES)))
             if filled == texts:
@@ -42,7 +43,7 @@ class Variables:
     def _filled(self, text: str, blocks: Sequence[Node]) -> list[str]:
         for variable in islice(_VARIABLE.finditer(text), MAX_SUBSTITUTIONS):
             if values := self._values(variable[1].lower(), blocks):
-                return [(text[: variable.start()] + value + text[variable.end() :])[:MAX_LENGTH] for value in values]
+                return [cut_path(text[: variable.start()] + value + text[variable.end() :])[:MAX_LENGTH] for value in values]
         return [text]
 
     def _values(self, name: str, blocks: Sequence[Node]) -> list[str]:
@@ -62,21 +63,28 @@ class Variables:
             conditional: Values = {}
             for node in self._top if block is None else block.block or ():
                 if _is_set(node):
-                    certain[_name(node.arguments[0])] = node.arguments[1:]
-                    conditional.pop(_name(node.arguments[0]), None)
+                    certain[read_name(node.arguments[0])] = node.arguments[1:]
+                    conditional.pop(read_name(node.arguments[0]), None)
                 elif node.name == "if" and not any(inner.name.endswith("_pass") for inner in node.block or ()):
                     for inner in filter(_is_set, node.block or ()):
-                        conditional.setdefault(_name(inner.arguments[0]), []).append(inner.arguments[1])
+                        conditional.setdefault(read_name(inner.arguments[0]), []).append(inner.arguments[1])
             self._assigned[id(block)] = certain, {name: values[:MAX_VALUES] for name, values in conditional.items()}
         return self._assigned[id(block)]
 
 
+def cut_path(url: str) -> str:
+    """The scheme and the authority, which decide the pool. The path of a Unix socket belongs to the latter."""
+    found = _AUTHORITY.match(url)
+    return url if found is None or "unix:" in found[0] else found[0]
+
+
+def read_name(variable: str) -> str:
+    """Without its dollar sign."""
+    return variable.strip("${}").lower()
+
+
 def _is_set(node: Node) -> bool:
     return node.name == "set" and len(node.raw) == 3
-
-
-def _name(variable: str) -> str:
-    return variable.strip("${}").lower()
 
 
 def _server(blocks: Sequence[Node]) -> Node | None:
