@@ -67,15 +67,15 @@ def test_a_request_that_waits_for_a_restart_is_not_late():
 @pytest.mark.slow
 @pytest.mark.parametrize("product", ["caddy", "haproxy"])
 def test_the_fix_for_one_server_bridges_a_restart_and_adds_nothing_else(product):
-    result = find(import_text(write_one_server(product))).result
+    result = find(import_text(write_one_server(product), pool(10, [{"count": 1, "slots": 8}]))).result
     (fix,) = result.fixes
     assert "bridge_restart" in (keys := {change.key for change in fix.changes}) and keys <= {"bridge_restart", "connect_timeout"}
     assert result.rows[1].passed == result.rows[0].passed + 1
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("product", ["traefik", "envoy"])
-def test_attempts_that_add_up_at_an_unreachable_server_are_only_the_alternative(product):
+@pytest.mark.parametrize("product", ["caddy", "traefik", "envoy"])
+def test_waiting_that_may_pile_up_requests_at_a_busy_server_is_only_the_alternative(product):
     result = find(import_text(write_one_server(product))).result
     assert not result.fixes and [change.key for change in result.alternative.changes] == ["bridge_restart"]
 

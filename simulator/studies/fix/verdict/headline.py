@@ -51,7 +51,10 @@ def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: E
     """Clauses for the headline, the fullest first."""
     if not sheet.evidence.goals:
         return [Phrase(ALL_UNDECIDED)]
-    return add_undecided(_list_decided_claims(sheet, own, fixes, alternative), len(sheet.evidence.undecided))
+    claims = _list_decided_claims(sheet, own, fixes, alternative)
+    if sheet.texts.weakness and sheet.list_passed(own) != sheet.evidence.goals:  # it takes the place of the count
+        return claims
+    return add_undecided(claims, len(sheet.evidence.undecided))
 
 
 def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -> str:
@@ -121,9 +124,7 @@ def _list_decided_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alter
     is_solved = any(len(sheet.list_passed(fix)) == total for fix in fixes)
     obstacle = overload or (now if is_solved else sheet.texts.weakness or now)
     if not fixes:
-        nothing = N_("no setting helps") if sheet.texts.weakness else N_("no fix was found")
-        missing = N_("no fix was found that makes nothing worse") if alternative else nothing
-        return [Phrase(BOTH, first=Phrase(missing), second=obstacle)]
+        return [Phrase(BOTH, first=_claim_no_fix(sheet, alternative), second=obstacle)]
     settings = _claim_settings(sheet, own, by_key[SETTINGS]) if SETTINGS in by_key else None
     if SERVERS not in by_key:
         assert settings is not None
@@ -137,6 +138,14 @@ def _list_decided_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alter
 def _list_first_passed(sheet: Sheet, entry: Entry) -> list[int]:
     """Those of its passed tests that have the usual load or the user's own faults."""
     return [test for test in sheet.list_passed(entry) if sheet.evidence.is_first(test)]
+
+
+def _claim_no_fix(sheet: Sheet, alternative: Entry | None) -> Phrase:
+    if not sheet.texts.weakness:
+        return Phrase(N_("no fix was found that makes nothing worse") if alternative else N_("no fix was found"))
+    if alternative is None:
+        return Phrase(N_("no setting that was tried helps"))
+    return Phrase(N_("a trade-off helps in “{test}”"), test=sheet.name(find_most_improved(sheet, alternative)))
 
 
 def _claim_settings(sheet: Sheet, own: Entry, entry: Entry) -> Phrase:

@@ -21,7 +21,8 @@ from simulator.studies.stress.balancer.guesses import plan_guesses
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.routes import IDLE_MARGIN, PERCENTILE, PlannedRoute, plan_routes
 from simulator.studies.stress.balancer.rows import PlannedRow, Strategy, list_rows
-from simulator.studies.stress.balancer.timing import MIN_SEEDS, STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
+from simulator.studies.stress.balancer.shape import has_one_server
+from simulator.studies.stress.balancer.timing import MIN_SEEDS, ONE_SERVER_SEEDS, STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
 from simulator.studies.stress.guess_records import Extreme, Guesses
 from simulator.studies.stress.plan import PlanOf
 from simulator.studies.stress.request import StressRequest
@@ -114,6 +115,7 @@ def plan_strategies(
         cell = parse(dict(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers))))
         return expected_work(cell, cell.deeds(), inputs)
 
+    limits = limits._replace(seeds=min(limits.seeds, ONE_SERVER_SEEDS)) if has_one_server(document) else limits
     timing = choose_timing(config, document.duration_s, late_ms, request, limits, lambda fault_s: count_requests(CALM, fault_s))
     details.update({"fault_s": timing.fault_s, "wanted_s": timing.wanted_s, "seeds": timing.seeds})
     details["is_shortened"] = request.fault_s is None and timing.fault_s < timing.wanted_s

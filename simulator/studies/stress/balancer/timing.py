@@ -12,6 +12,8 @@ STEPS_BEFORE, STEPS_DURING, STEPS = 10, 30, 60
 """A run has this many samples: without the fault, with it, and in all."""
 MIN_FAULT_S, MAX_FAULT_S, ROUND_S = 30, 1800, 15
 MIN_SHORTENED_S, MIN_SEEDS = 3, 2
+ONE_SERVER_SEEDS = 4
+"""There are no rows to tell apart."""
 REACTION_MARGIN, LATE_LIMITS = 1.25, 10
 """A fault lasts this multiple of the setup's reaction time, and of the time after which a request is late."""
 MIN_REQUESTS = 2000

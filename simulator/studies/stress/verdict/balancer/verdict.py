@@ -30,6 +30,8 @@ MAX_NAMED = 3
 
 def list_claims(grid: Grid) -> list[str]:
     """Clauses for the headline, the fullest first."""
+    if grid.has_one_server:
+        return _list_claims_of_one_server(grid)
     if not grid.decided:
         return [Phrase(ALL_UNDECIDED)]
     own, best, total = len(grid.list_passed(OWN_ROW)), grid.candidates[0], len(grid.decided)
@@ -37,10 +39,7 @@ def list_claims(grid: Grid) -> list[str]:
     if grid.setup.get("guesses_strategy"):
         name = Phrase(N_("{strategy} (guessed)"), strategy=name)
     values = {"own": name, "passed": number(own), "all": number(total), "load": format_load(grid.setup["load"])}
-    if grid.has_one_server:
-        values["weakness"] = name_weakness(grid.document)
-        templates = [N_("{weakness}; it passes {passed} of {all} tests"), "{weakness}"]
-    elif grid.is_heavy and not grid.list_passed(best):
+    if grid.is_heavy and not grid.list_passed(best):
         templates = [N_("at {load} load, no available strategy meets the SLO even without a fault")]
     elif grid.leader != OWN_ROW:
         values |= {"leader": mention_row(grid, grid.leader), "most": number(len(grid.list_passed(grid.leader)))}
@@ -116,6 +115,14 @@ def choose_focus(grid: Grid) -> tuple[int, int]:
     if leader != OWN_ROW:
         return leader, max(grid.decided, key=lambda test: grid.cells[OWN_ROW, test].share - grid.cells[leader, test].share)
     return OWN_ROW, max(grid.tests, key=lambda test: 0 if grid.is_heavy else grid.cells[OWN_ROW, test].share)
+
+
+def _list_claims_of_one_server(grid: Grid) -> list[str]:
+    """Its weakness depends on no guess, so that comes first even if no test is decided."""
+    weakness = name_weakness(grid.document)
+    counts = {"passed": number(len(grid.list_passed(OWN_ROW))), "all": number(len(grid.decided))}
+    full = Phrase(N_("{weakness}; it passes {passed} of {all} tests"), weakness=weakness, **counts)
+    return [*add_undecided([full], len(grid.undecided))[:1], weakness] if grid.decided else [weakness]
 
 
 def _build_offer(rate_per_s: float, factor: float) -> Offer:
