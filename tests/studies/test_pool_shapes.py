@@ -89,7 +89,9 @@ def test_nginx_has_nothing_that_bridges_a_restart():
 
 @pytest.mark.slow
 def test_one_server_that_cannot_take_the_usual_load_still_gets_more():
-    result = find(import_text(write_one_server("caddy"), pool(22, 1)), "none", fault_s=30).result
+    result = find(
+        import_text(write_one_server("caddy"), pool(22, 1)), "none", fault_s=30, locks=["retries", "timeouts", "limits", "shedding"]
+    ).result
     assert result.best == "servers" and result.is_solved
 
 
