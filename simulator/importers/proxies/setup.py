@@ -16,9 +16,9 @@ from simulator.importers.proxies.nginx.outline import find_position
 from simulator.importers.proxies.pools import Survey, select, survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
-from simulator.importers.proxies.routing import Route
+from simulator.importers.proxies.routing import Route, check_route_count
 from simulator.importers.proxies.selection import Selection, choose
-from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_in, text_of
+from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_in, refuse_template, text_of
 from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding, ProductKey, ProxyOrigin
@@ -129,6 +129,7 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
 def read_files(files: dict[str, bytes], upstream: str | None, include_root: Path | None) -> ProxySetup:
     """Like `read`, for the files of a folder or of an upload: see folders.py."""
     product, configuration = parse_files(files, include_root)
+    check_route_count(len(configuration.list_routes()))
     if upstream:
         selection = select(configuration, choose(configuration.names(), upstream))
         return ProxySetup(product, configuration, selection, files, include_root, upstream)
@@ -150,6 +151,7 @@ def parse_files(files: dict[str, bytes], include_root: Path | None) -> tuple[Pro
             sentence = N_("This is not a configuration of NGINX, HAProxy, Envoy, Caddy or Traefik: it has no upstream, backend or cluster.")
             raise Mistake("file", sentence)
         with relocate_errors(places.locate_line):
+            refuse_template(text)
             configuration = PRODUCTS[product].parse(text, include_root, files)
             configuration.names()
     except Mistake:

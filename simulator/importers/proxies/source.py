@@ -22,6 +22,7 @@ TEMPLATE_TAG = re.compile(r"\{[{%]|<%")
 PLACEHOLDER = re.compile(r"\$[{(]?[A-Za-z_]|%%?\w+%|@@?\w+@|__\w+__|<<?\w+>|\[\[|\[%")
 """The start of what envsubst, sed and similar tools replace with whole directives. No directive's name starts like that."""
 
+_TAG_OR_COMMENT = re.compile(r"(?<!\S)#.*|(?P<tag><%(?:[=-]|\s).{0,200}?%>|\{%-?[ \t]*+(?:for|if|set|include|extends|block|macro)\b)")
 _FENCE = re.compile(r"^```.*$", re.M)
 _COMMENT = re.compile(r"^[ \t]*#.*$", re.M)
 _SIGNS: dict[ProductKey, re.Pattern[str]] = {
@@ -76,6 +77,12 @@ def product_of(file: BinaryIO, filename: str = "") -> ProductKey | None:
     head = decode_head(peek(file, CHUNK))
     file.seek(0)
     return product_in(_tidied(head[:HEAD_LENGTH]))
+
+
+def refuse_template(text: str) -> None:
+    """Raise Mistake for a tag of ERB or a statement of Jinja, which a parser could take for several ordinary words."""
+    if tag := next((found for found in _TAG_OR_COMMENT.finditer(text) if found["tag"]), None):
+        raise syntax_error("", text.count("\n", 0, tag.start()) + 1, TEMPLATE)
 
 
 def syntax_error(file: str, line: int, cause: str) -> Mistake:

@@ -69,7 +69,7 @@ def _doubling(levels):
 LARGE = {
     "aliases": lambda: "lb_policy: &a0 [x, x]\n" + "".join(f"k{n}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40)),
     "includes": lambda: _doubling(40),
-    "size": lambda: "upstream a { server b; }" + " " * (3 << 20),
+    "size": lambda: "upstream a { server b; }" + " " * proxies.MAX_BYTES,
     "blanks": lambda: "upstream a { server b; }" + " " * 1_900_000 + "\n" * 100_000,
     "blank lines": lambda: "backend a\nserver b c\n" + " \n" * 500_000 + " " * 900_000,
     "nesting": lambda: "http {" * 100_000,

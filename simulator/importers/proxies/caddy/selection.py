@@ -22,7 +22,7 @@ from simulator.importers.proxies.selection import Original, Selection, Words, ch
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import Finding
 
-MAX_HANDLERS, MAX_ADDRESSES = 10_000, 100_000
+MAX_ADDRESSES = 100_000
 _LINES_LISTED = 100
 """For one row of the report. Every pool has a report, so listing all lines would take quadratic time."""
 _PORT_RANGE = re.compile(r"(.*:)([0-9]{1,5})-([0-9]{1,5})")
@@ -43,7 +43,8 @@ class Configuration:
         for count, route in enumerate(self._handlers):
             addresses = _identity(route.node)
             total += len(addresses)
-            if count == MAX_HANDLERS or total > MAX_ADDRESSES:
+            routing.check_route_count(count + 1)
+            if total > MAX_ADDRESSES:
                 raise Mistake("file", N_("The configuration is too large."), status=413)
             by_addresses.setdefault(addresses, []).append(route)
         self._routes: dict[str, list[Route]] = {}
