@@ -3,12 +3,13 @@
 setup.py has source.py read the file and recognise the product, which products.py maps to a subpackage such as nginx/. That subpackage
 parses the file, selects and redacts the directives of one upstream (selection.py, redaction.py), and derives options from those alone
 (derivation.py). scenario.py applies the options to a scenario, and report.py lists each directive as used, approximated or ignored.
+pool_routes.py chooses the routes to simulate, and route_settings.py derives the timeouts and retries of each.
 Envoy and Traefik share the tree of tree.py. NGINX and Caddy reach the disk only through included_files.py.
 folders.py finds the top-level files of a folder or an upload, which are then read and patched as one text (joined_files.py).
 
 In the other direction, changes.py turns different options into edits of the user's file (plan.py). It reads the result back and reports
 any remaining difference (comparison.py). For the search for a fix, read_back.py gives the options that such edits would result in,
-listing.py shows them, and patching/ writes them as a diff.
+following.py extends them to the other routes, listing.py shows them, and patching/ writes them as a diff.
 
 A ProxySetup holds the user's own lines and addresses, so only its redacted `origin` may be stored.
 """

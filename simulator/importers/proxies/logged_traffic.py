@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MS
 from simulator.importers.proxies.caddy import retry_match
 from simulator.importers.proxies.envoy.failures import METHODS as ENVOY_METHODS
+from simulator.importers.proxies.haproxy.retries import list_spared_methods
 from simulator.importers.proxies.methods import IDEMPOTENT as WRITTEN_FOR_ENVOY
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.proxy_origin import Directive, ProductKey, ProxyOrigin
@@ -75,7 +76,7 @@ def _measure_share(log: Recording, product: ProductKey, directives: Sequence[Dir
 def _list_repeated(product: ProductKey, directives: Sequence[Directive]) -> Collection[str]:
     """The methods that the proxy repeats after a server has received the request, if it retries at all."""
     if product == "haproxy":  # it can replay a body only if that fits its buffer and arrived with the headers
-        return set(IDEMPOTENT) - set(_WITH_BODY)
+        return set(IDEMPOTENT) - set(_WITH_BODY) - list_spared_methods(directives)
     if product == "caddy":
         return _list_repeated_by_caddy(directives)
     if product == "envoy":
@@ -99,6 +100,8 @@ def _outlasts(log: Recording, rows: Rows, timeout_ms: float | None) -> bool:
     No proxy's per-attempt timeout limits the whole response: it is an idle time, or ends with the headers.
     """
     if timeout_ms is None or log.demand_ns is None:
+        return False
+    if log.duration_ns is None and log.failures is None:  # a list of work does not show that any of it was answered
         return False
     times_ns = [column for column in (log.demand_ns, log.duration_ns) if column is not None]
     successes = rows if log.failures is None else rows & ~log.failures

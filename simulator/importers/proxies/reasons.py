@@ -247,6 +247,9 @@ REASONS = {
     "only_redirects": Reason(
         "approximated", N_("This router redirects to HTTPS, so the servers may get no requests at all. All are sent to them."), True
     ),
+    "posts_only": Reason(
+        "approximated", N_("Sets {option}. HAProxy may still repeat a PATCH whose body fits its buffer, but the simulation does not.")
+    ),
     "own_route": Reason("used", N_("Also uses these servers, and is simulated with its own timeouts and retries.")),
     "mixed_route": Reason("approximated", _MIXED, True),
     "fixed_route": Reason("approximated", _MIXED),

@@ -47,7 +47,8 @@ class Requirement(NamedTuple):
 def find_requirement(origin: ProxyOrigin, plan: Plan, goal: Goal) -> Requirement | None:
     """The newest release that the plan needs. None if the common ones will do, or if the file shows that the user has it."""
     needed = list(_list_requirements(origin.product, plan.directives()))
-    if origin.product == "caddy" and _needs_kept_bodies(goal):
+    goals = [goal, *(sibling.goal for sibling in plan.siblings.values() if sibling.goal)]
+    if origin.product == "caddy" and any(map(_needs_kept_bodies, goals)):
         needed.append(Requirement(_KEEPS_BODIES, _LOST_BODY))
     present = max(map(_rank, _list_requirements(origin.product, origin.directives)), default=())
     return max((each for each in needed if _rank(each) > present), key=_rank, default=None)

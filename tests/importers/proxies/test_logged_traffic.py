@@ -32,8 +32,15 @@ def mixed() -> logs.Recording:
 
 @pytest.mark.parametrize(
     ("text", "share"),
-    [(NGINX, 0.1), (TRAEFIK, 0.1), (HAPROXY, 0.3), (CADDY.format(""), 0.4), (CADDY.format("lb_retry_match method GET PUT"), 0.2)],
-    ids=["nginx", "traefik", "haproxy", "caddy", "caddy with a matcher"],
+    [
+        (NGINX, 0.1),
+        (TRAEFIK, 0.1),
+        (HAPROXY, 0.3),
+        (CADDY.format(""), 0.4),
+        (CADDY.format("lb_retry_match method GET PUT"), 0.2),
+        (HAPROXY + "  http-request disable-l7-retry unless METH_GET\n", 0.4),
+    ],
+    ids=["nginx", "traefik", "haproxy", "caddy", "caddy with a matcher", "haproxy with a rule"],
 )
 def test_share_is_what_this_proxy_does_not_repeat(mixed, text, share):
     assert apply(text, mixed)["config"]["non_idempotent_share"] == share

@@ -1,9 +1,12 @@
 """Derives retries from `retries`, `retry-on`, `option redispatch` and `disable-l7-retry`."""
 
+from collections.abc import Sequence
+
 from simulator.importers.proxies.derivation import MAX_RETRIES, RETRY_CONDITIONS, Range, Reader, counts, either, failures, statuses
 from simulator.importers.proxies.haproxy.values import TIMES, enabled, signed
-from simulator.importers.proxies.haproxy.vocabulary import NO_L7_RETRY
+from simulator.importers.proxies.haproxy.vocabulary import NO_L7_RETRY, guards_writes, key, select_methods
 from simulator.importers.proxies.redaction import UNREADABLE
+from simulator.scenarios.proxy_origin import Directive
 
 TURN_AROUND_MS = 1000
 ALL_ERRORS = "all-retryable-errors"
@@ -44,6 +47,11 @@ def derive_retries(reader: Reader, connect_ms: float | None, is_http: bool) -> N
     )
 
 
+def list_spared_methods(directives: Sequence[Directive]) -> set[str]:
+    """The methods that a `disable-l7-retry` rule names."""
+    return {method for directive in directives if key(directive.words) == NO_L7_RETRY for method in select_methods(directive.words[2:])}
+
+
 def _conditions(reader: Reader, is_http: bool) -> None:
     """HAProxy repeats any method, unless a rule says otherwise."""
     retry_on = reader.last("retry-on") if is_http else None
@@ -55,14 +63,17 @@ def _conditions(reader: Reader, is_http: bool) -> None:
     else:
         reader.note(retry_on, "sets" if set(conditions) <= {*MEANINGS, "none"} else "other_conditions", option=RETRY_CONDITIONS)
     rules = reader.all(NO_L7_RETRY) if is_http else []
+    is_complete = any(guards_writes(rule.words) for rule in rules)
     for rule in rules:
-        reader.note(rule, "sets", option="retries.idempotent_only" if rule.words[2:] else "retries.retry_on")
+        reader.note(
+            rule, "sets" if is_complete else "posts_only", option="retries.idempotent_only" if rule.words[2:] else "retries.retry_on"
+        )
     if any(not rule.words[2:] for rule in rules):
         conditions = ["conn-failure"] if "refused" in failures(conditions, MEANINGS) else []
     reader.set(
         {
             "retries.retry_on": failures(conditions, MEANINGS),
             "retries.statuses": statuses(conditions, MEANINGS),
-            "retries.idempotent_only": bool(rules),  # each covers POST; a log shows how many requests have the other methods
+            "retries.idempotent_only": bool(rules),  # each of them covers POST
         }
     )

@@ -265,7 +265,7 @@ def key(words: Words) -> str:
         return "option check" if rest[0] in CHECKS else f"{first} {rest[0]}"
     if first in ("http-request", "tcp-request", "http-response", "tcp-response"):
         action = _action(words)
-        if action == NO_L7_RETRY and (not words[2:] or _select_methods(words[2:]) & {"GET", "POST"} == {"POST"}):
+        if action == NO_L7_RETRY and (not words[2:] or select_methods(words[2:]) & {"GET", "POST"} == {"POST"}):
             return NO_L7_RETRY
         known = {"cache-use": "cache-use", "redirect": "redirect", "return": "redirect"}
         return known.get(action, first if _HARMLESS_ACTION.fullmatch(action) else "rule")
@@ -343,15 +343,15 @@ def _action(words: Words) -> str:
 
 def guards_writes(words: Words) -> bool:
     """Whether a rule with the key NO_L7_RETRY holds for both POST and PATCH."""
-    return not words[2:] or {"POST", "PATCH"} <= _select_methods(words[2:])
+    return not words[2:] or {"POST", "PATCH"} <= select_methods(words[2:])
 
 
-def _select_methods(condition: Words) -> set[str]:
+def select_methods(condition: Words) -> set[str]:
     """The methods for which a condition holds; none if it tests anything else."""
     found = _METHOD_CONDITION.fullmatch(" ".join(condition))
     if found is None:
         return set()
-    named = set(re.findall(_METHOD, found["methods"]))
+    named = set(re.findall(_METHOD, found["methods"].replace("METH_GET", "GET HEAD")))
     is_negated = (found["keyword"] == "unless") != bool(found["negation"])
     return set(METHODS) - named if is_negated else named
 
