@@ -12,6 +12,7 @@ from tests.validation.patches import steps as patch_steps
 from tests.validation.patches.cases import CASES as PATCH_CASES
 from tests.validation.patches.setups import list_names, read_setup
 from tests.validation.rig.programs import RigError
+from tests.validation.routes import store as routes
 from tests.validation.selection import selected, set_up_django
 from tests.validation.services import systems
 from tests.validation.services.rig import slots
@@ -41,11 +42,12 @@ def main() -> None:
     if not arguments.recorded:
         longest_first = [*OTHER_PROGRAMS, *sorted(SETUPS, key=lambda name: -SETUPS[name].runs * SETUPS[name].seconds)]
         patch_setups = {f"patch-{name}": name for name in list_names()}
-        names = selected([*longest_first, *keep_alive.CASES, *systems.CASES, *patch_setups, *TABLES], arguments.cases)
+        names = selected([*longest_first, *keep_alive.CASES, *routes.CASES, *systems.CASES, *patch_setups, *TABLES], arguments.cases)
         try:
             if programs := [name for name in names if name in longest_first]:
                 measure(programs, arguments.parallel, arguments.raw)
             keep_alive.measure(names)
+            routes.measure(names)
             slots.measure(
                 slots.jobs_of(systems.CASES[name] for name in names if name in systems.CASES), min(arguments.parallel, slots.SLOTS)
             )

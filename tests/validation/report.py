@@ -14,6 +14,7 @@ from tests.validation.cases import BLIND_FAMILIES, FAMILIES, REPLAYS, SERIES
 from tests.validation.compare import Figure, Forecast, Measurements, Replay
 from tests.validation.keep_alive import compare as keep_alive
 from tests.validation.measure import LATE_MS, program_of
+from tests.validation.routes import compare as routes
 from tests.validation.setups import CONFIG_NAMES
 from tests.validation.stress.report import HEADING as STRESS_HEADING
 
@@ -100,6 +101,7 @@ def page(results: Results) -> str:
         width_p50=_width(forecast.p50 for forecast in results.predictions),
         width_p99=_width(forecast.p99 for forecast in results.predictions),
         keep_alive_rows=keep_alive.rows(),
+        route_rows=routes.format_rows(),
         failovers=len(results.measurements[store.ETCD]["failover_ms"]),
         failover_seeds=protocols.FAILOVER_SEEDS,
         protocol_rows="\n".join(

@@ -4,7 +4,7 @@ import random
 import zlib
 from dataclasses import dataclass
 from itertools import accumulate
-from typing import NamedTuple
+from typing import ClassVar, NamedTuple
 
 HOST = "127.0.0.1"
 MEAN_WORK_S = 0.1
@@ -64,6 +64,7 @@ class Request(NamedTuple):
 
 @dataclass(frozen=True)
 class Setup:
+    counts_by_path: ClassVar[bool] = False
     name: str
     description: str
     proxy: str  # a key of CONFIG_NAMES

@@ -31,6 +31,7 @@ def test_one_seed_matches_the_real_proxy(name):
         "traefik-crash-backoff",
         "f-nginx-errors-least",
         "f-caddy-errors",
+        "f-haproxy-post",
         "h-haproxy-observe",
     ],
 )

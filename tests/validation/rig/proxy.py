@@ -6,6 +6,7 @@ import re
 import socket
 import tempfile
 import time
+from collections import Counter
 from contextlib import ExitStack
 from dataclasses import dataclass
 from functools import partial
@@ -48,6 +49,7 @@ class Figures(TypedDict):
     client_late_p99_ms: float
     overhead_ms: float
     held_ms: NotRequired[float]
+    failed_by_path: NotRequired[dict[str, int]]
 
 
 @dataclass(frozen=True)
@@ -65,6 +67,7 @@ class Client:
         self.late_ms: list[float] = []
         self.responses: list[Response] = []
         self.finished = 0
+        self.succeeded = Counter[str]()
         self.cookies: dict[str, str] = {}
 
     def send(self, request: Request) -> None:
@@ -91,6 +94,7 @@ class Client:
         self.loop.close(sock)
         self.finished += 1
         if head[9:12] == b"200":
+            self.succeeded[request.path] += 1
             self.responses.append(Response(latency_ms, latency_ms - 1000 * float(header(head, b"x-spent")), int(header(head, b"x-server"))))
 
     def _ms_since(self, request: Request) -> float:
@@ -129,6 +133,8 @@ def run(setup: Setup, port: int) -> tuple[Figures, bytes]:
         written, figures = (folder / "access.log").read_bytes(), _figures(client, len(backends))
         if setup.queues:
             figures["held_ms"] = _held_ms(client, written)
+        if setup.counts_by_path:
+            figures["failed_by_path"] = dict(sorted((Counter(request.path for request in requests) - client.succeeded).items()))
         return figures, written
 
 

@@ -1,0 +1,1 @@
+"""Failures by route, where three routes with different timeouts share one pool."""
