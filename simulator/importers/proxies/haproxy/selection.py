@@ -73,7 +73,7 @@ class Configuration:
         main = min(ways, key=lambda way: way.route.kind, default=None) if position is None or not ways else ways[position]
         sections = [way.frontend for way in (main, *ways) if way] or [backend] * (backend.kind == "listen")
         fronts = [self._summarize(section) for section in dict.fromkeys(sections)]
-        selection = Selection(backend.name)
+        selection = Selection(backend.name, position=main.route.position if main else None)
         selection.log_formats = [*(text for front in fronts for text in front.log_formats), *self._log_formats]
         self._add_process(selection)
         for front in fronts[:1]:
