@@ -12,7 +12,15 @@ from simulator.importers import archives
 from simulator.importers.diagram.common import name_list
 from simulator.importers.encoding import storable
 from simulator.importers.logs.lines import decode_head
-from simulator.importers.proxies.included_files import MAX_EXPANDED, MAX_FILES, UPLOAD, IncludedFiles, list_included_names, too_large
+from simulator.importers.proxies.included_files import (
+    FOLDER_MARK,
+    MAX_EXPANDED,
+    MAX_FILES,
+    UPLOAD,
+    IncludedFiles,
+    list_included_names,
+    too_large,
+)
 from simulator.importers.proxies.joined_files import has_marks, join_files
 from simulator.importers.proxies.source import HEAD_LENGTH, MAIN, MAX_BYTES, product_of
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -66,8 +74,11 @@ def _list_members(name: str, file: BinaryIO) -> Iterator[tuple[str, bytes]]:
     if not archives.is_archive(file):
         yield _normalize(name), file.read(MAX_BYTES + 1)
         return
-    for path, content in archives.members(file, MAX_BYTES + 1, _is_visible):
-        yield _normalize(path), content
+    for path, content in archives.read_files(file, MAX_BYTES + 1, _is_visible, archives.MAX_UNPACKED_BYTES, too_large()):
+        if content:  # a link has none, and must count as not read
+            yield _normalize(path), content
+        elif path.endswith("/"):
+            yield _normalize(path + FOLDER_MARK), b""
 
 
 def _normalize(path: str) -> str:
@@ -81,7 +92,7 @@ def _is_visible(path: str) -> bool:
 def _find_top_folder(contents: Mapping[str, bytes]) -> str:
     """With its slash. An archive usually has a folder around its files, and may have a whole project."""
     mains = [path for path in contents if posixpath.basename(path) in _MAIN_FILES and _is_main(path, _decode(contents[path]))]
-    folders = [posixpath.dirname(path) for path in (mains if len(mains) == 1 else contents)]
+    folders = [posixpath.dirname(path) for path in (mains if len(mains) == 1 else contents) if contents[path]]
     return posixpath.join(posixpath.commonpath(folders), "") if folders else ""
 
 
@@ -104,7 +115,7 @@ def _find_top_files(files: IncludedFiles) -> tuple[ProductKey, list[str]]:
     recognised = {path: product for path, product in products.items() if product and not _TEMPLATE.search(path)}
     if len(set(recognised.values())) > 1:
         raise _ask_for_one(files, {product: path for path, product in recognised.items()}.values())
-    product = next(iter(recognised.values()), "traefik")  # only its files are in any subfolder
+    product: ProductKey = next(iter(recognised.values()), "traefik")  # only its files are in any subfolder
     paths = _list_traefik_files(files) if product == "traefik" else _list_own_files(product, heads, recognised)
     if not paths:
         raise _explain_absence(files, [path for path in heads if _TEMPLATE.search(path)])

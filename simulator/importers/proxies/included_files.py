@@ -21,6 +21,8 @@ MAX_EXPANDED = 2 * MAX_BYTES
 MAX_COMPARISONS = 500_000
 UPLOAD = Path("/<upload>")
 """The root of uploaded files. It is no folder on the disk."""
+FOLDER_MARK = ".folder"
+"""An empty file that stands for a folder of an archive, since an empty conf.d hides nothing."""
 
 _MAX_PATTERN_LENGTH = 1000
 _INCLUDE = re.compile(r"""#.*|\b(?:include|import)[ \t]++["']?([^\s;"']++)""")
@@ -50,12 +52,12 @@ class IncludedFiles:
         if self._is_flat and MAIN in self._contents and glob.has_magic(located):
             return self._take_unplaced(posixpath.basename(located)) if takes_sites else []
         if self._is_upload:
-            return self._find_uploaded(located)
+            return [path for path in self._find_uploaded(located) if posixpath.basename(path) != FOLDER_MARK]
         found = glob.iglob(posixpath.relpath(located, self.root), root_dir=self.root)
         return [str(path) for path in sorted(Path(self.root, name) for name in islice(found, MAX_FILES + 1)) if path.is_file()]
 
     def has_folder(self, located: str) -> bool:
-        """Whether the folder of a result of `locate` exists. An upload cannot show an empty one."""
+        """Whether the folder of a result of `locate` exists."""
         folder = posixpath.dirname(located)
         if not self._is_upload:
             return os.path.isdir(folder)

@@ -122,9 +122,9 @@ def _relocate_phrase(phrase: Phrase, locate: Callable[[int], Place]) -> Phrase:
     if "file" in phrase.values:
         return phrase
     values = {name: _relocate_phrase(value, locate) if isinstance(value, Phrase) else value for name, value in phrase.values.items()}
-    if not isinstance(values.get("line"), int):
+    if not isinstance(number := phrase.values.get("line"), int):
         return Phrase(phrase.template, **values)
-    file, line = locate(values["line"])
+    file, line = locate(number)
     if phrase.template == place_of("", line).template:
         return place_of(file, line)
     local = Phrase(phrase.template, **values | {"line": line})

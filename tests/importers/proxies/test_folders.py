@@ -107,6 +107,12 @@ def test_places_name_the_file_and_its_own_line():
     assert (edit.file, edit.line, edit.remove) == ("conf.d/20-shop.cfg", 2, "balance roundrobin")
 
 
+@pytest.mark.parametrize(("more", "is_reported"), [({"conf.d/": ""}, False), ({}, True)])
+def test_an_empty_folder_in_an_archive_hides_nothing(more, is_reported):
+    files = {"": "", "nginx.conf": MAIN, "sites-enabled/shop": UPSTREAM + SITE, "snippets/proxy.conf": "gzip on;"}
+    assert import_setup(upload_zip(files | more)).proxy.reports("not_included") == is_reported
+
+
 def test_a_route_names_its_file():
     uploads = [(Path(name).name, io.BytesIO(text.encode())) for name, text in SITES.items()]
     _, configuration = proxies.parse_files(*proxies.unpack_uploads(uploads))

@@ -101,7 +101,8 @@ class Configuration:
                 self._add_reuse(selection, context, module)
         else:
             _add_direct(selection, context.node, self._pools.find_url(context))
-        for node, _ in self._pools.unresolved[:_OTHERS_LISTED] if upstream else [own for own in self._pools.unresolved if own is route]:
+        unresolved = self._pools.unresolved
+        for node, _ in unresolved[:_OTHERS_LISTED] if upstream else [other for other in unresolved if other is route]:
             selection.findings.append(finding(f"{node.name} {OMITTED}", "unknown_target", node.label, node.line))
         if route:
             self._add_pass(selection, route, routes)
