@@ -1,6 +1,6 @@
 """Which routes of a pool a scenario simulates, and what it keeps of them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from simulator.importers.proxies import routing
@@ -33,11 +33,12 @@ class SimulatedRoutes(NamedTuple):
 
 def read_routes(setup: ProxySetup, groups: Groups, clients: int = 0) -> SimulatedRoutes:
     """`setup` has the main route selected. Without groups, that stands for all. Raises Mistake."""
-    routes = setup.list_routes()
+    routes = _index_routes(setup)
     if not groups:
-        return SimulatedRoutes([], [_name(setup, [route]) for route in _find_main(setup, routes)], [], [])
+        names = [_name(setup, [route]) for route in routes.values() if route.position == setup.selection.position]
+        return SimulatedRoutes([], names, [], [])
     reader = RouteReader(setup.product, setup.selection.directives, clients)
-    settings = [reader.read(setup.selection.get_route(route.position).directives) for route in routes]
+    settings = {position: reader.read(setup.selection.get_route(position).directives) for position in routes}
     return SimulatedRoutes(
         [settings[group[0]].route for group in groups[1:]],
         [_name(setup, [routes[position] for position in group]) for group in groups],
@@ -55,12 +56,12 @@ def record_routes(origin: ProxyOrigin, setup: ProxySetup, routes: SimulatedRoute
 
 def assume_groups(setup: ProxySetup, findings: list[Finding]) -> Groups:
     """Without a log, every ordinary route gets requests, and those with equal settings share a class. Empty if there is only one."""
-    selection, routes = setup.selection, setup.list_routes()
-    if not (selection.routes and routes):
-        return []
+    selection, routes = setup.selection, _index_routes(setup)
     main = selection.position
+    if not selection.routes or main not in routes:
+        return []
     reader = RouteReader(setup.product, selection.directives)
-    ordinary = [route for route in routes if route.kind != Kind.SIDE or route.position == main]
+    ordinary = [route for route in routes.values() if route.kind != Kind.SIDE or route.position == main]
     by_settings: dict[tuple[str, bool], list[int]] = {}
     for route in sorted(ordinary, key=lambda route: (route.position != main, route.kind, route.position)):
         own = selection.routes[route.position]
@@ -77,12 +78,12 @@ def assume_groups(setup: ProxySetup, findings: list[Finding]) -> Groups:
 
 def assume_classes(count: int) -> list[RequestClass]:
     """One for each of so many routes."""
-    return [RequestClass(share=MAIN_WEIGHT * (count - 1)), *(RequestClass(route=number) for number in range(1, count))]
+    shares = [MAIN_WEIGHT * (count - 1), *[1] * (count - 1)]
+    return [RequestClass.model_validate({"share": share, "route": number}) for number, share in enumerate(shares)]
 
 
-def _find_main(setup: ProxySetup, routes: Sequence[routing.Route]) -> list[routing.Route]:
-    """The selected route, if the pool has any."""
-    return sorted(routes, key=lambda route: (route.position != setup.selection.position, route.kind))[:1]
+def _index_routes(setup: ProxySetup) -> dict[int, routing.Route]:
+    return {route.position: route for route in setup.list_routes()}
 
 
 def _name(setup: ProxySetup, routes: Sequence[routing.Route]) -> str:
@@ -101,9 +102,9 @@ def _store(setup: ProxySetup, group: Sequence[int]) -> StoredRoute:
     return StoredRoute(positions=list(group), directives=directives, is_fixed=route.is_fixed)
 
 
-def _report(setup: ProxySetup, routes: Sequence[routing.Route], settings: Sequence[Settings], groups: Groups) -> Iterator[Finding]:
+def _report(setup: ProxySetup, routes: Mapping[int, routing.Route], settings: Mapping[int, Settings], groups: Groups) -> Iterator[Finding]:
     simulated, main = {position for group in groups for position in group}, groups[0][0]
-    for route in routes:
+    for route in routes.values():
         if route.position not in simulated:
             yield finding("route", "idle_route", route.file, route.line)
         elif settings[route.position].others != settings[main].others:

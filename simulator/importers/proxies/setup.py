@@ -71,7 +71,7 @@ class ProxySetup:
 
     def follow_route(self, position: int) -> "ProxySetup":
         """The setup with the settings of one of the pool's routes, if it has that."""
-        if position == self.selection.position or position >= len(self.list_routes()):
+        if position == self.selection.position or all(route.position != position for route in self.list_routes()):
             return self
         return replace(self, selection=select(self.configuration, self.upstream, position))
 
