@@ -99,12 +99,13 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | logs.S
     """
     if setup:
         return _import_pools(options, base, log, setup)
+    recording = None
     if log:
         from simulator.inputs.replayed_log import fit_to_log
 
-        document, log, recordings = fit_to_log(base.document if base else None, log)
-        base = base and document and replace(base, document=document, recordings={**base.recordings, **recordings})
-    inputs = _combine_pool(options, base, log, None)
+        document, recording, recordings = fit_to_log(base.document if base else None, log)
+        base = replace(base, document=document, recordings={**base.recordings, **recordings}) if base and document else None
+    inputs = _combine_pool(options, base, recording, None)
     rest = base.document.pools if base else None
     if rest is None:
         return inputs

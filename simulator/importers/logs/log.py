@@ -11,6 +11,7 @@ from simulator.engine.words import N_
 from simulator.importers.logs.backends import find_mixture
 from simulator.importers.logs.failures import AMBIGUOUS_STATUS_0, add_statuses
 from simulator.importers.logs.formats import Rows
+from simulator.importers.logs.hashes import Hash
 from simulator.importers.logs.import_report import findings, without_nested_keys
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import cutter
@@ -105,7 +106,7 @@ def read_requests(
     return parse_log(source, mapping or propose(source.head), limits or Limits()).list_requests(current)
 
 
-def parse_log(source: Source, mapping: Mapping, limits: Limits, trails: Trails | None = None, hash_names: Sequence[str] = ()) -> ParsedLog:
+def parse_log(source: Source, mapping: Mapping, limits: Limits, trails: Trails | None = None, hash_names: Sequence[Hash] = ()) -> ParsedLog:
     """The single pass over the file. For the last two arguments, see Roles."""
     parser = cutter(mapping, source.head)
     roles = Roles(mapping, parser, source.head, trails, hash_names)

@@ -25,4 +25,4 @@ def drop_own_responses(log: Requests) -> Requests:
         columns["key"] = numbered(columns["key"])
     warning = Phrase(OWN_RESPONSES, count=len(kept) - len(columns["start_ns"]))
     reading = replace(log.reading, warnings=[*log.reading.warnings, warning])
-    return Requests(reading=reading, offset_ns=log.offset_ns + first, endpoints=log.endpoints, servers=log.servers, **columns)
+    return Requests(reading=reading, offset_ns=log.offset_ns + first, endpoints=log.endpoints, servers=log.servers, kinds=(), **columns)

@@ -13,7 +13,7 @@ from simulator.importers.logs.duplicates import counting_doubt
 from simulator.importers.logs.endpoints import Endpoints, keys
 from simulator.importers.logs.formats import Cutter
 from simulator.importers.logs.haproxy_detection import timer_doubt
-from simulator.importers.logs.hashes import hashes, source_role
+from simulator.importers.logs.hashes import Hash, hashes, source_role
 from simulator.importers.logs.health_paths import match_health_paths
 from simulator.importers.logs.hosts import Hosts, is_requested_host
 from simulator.importers.logs.known import KNOWN
@@ -45,7 +45,7 @@ class Roles:
     trails: numbers the rows for their pools, if a configuration came with the log. hash_names: the hashes that those pools use.
     """
 
-    def __init__(self, mapping: Mapping, parser: Cutter, head: list[str], trails: Trails | None = None, hash_names: Sequence[str] = ()):
+    def __init__(self, mapping: Mapping, parser: Cutter, head: list[str], trails: Trails | None = None, hash_names: Sequence[Hash] = ()):
         self.indices: list[int] = []
         self.endpoints = Endpoints()
         self.summed = 0

@@ -15,6 +15,9 @@ from simulator.scenarios.recordings.kinds import RequestKind
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config.workload import CLASSES_AT_MOST, RequestClass
 
+_REST = RequestClass.model_validate({})
+"""Gets the requests that no other class has."""
+
 
 class LoggedRoutes(NamedTuple):
     """positions: of the simulated routes, the busiest first; empty if the pool has only one, or the log shows none.
@@ -115,7 +118,7 @@ def _are_imported(classes: Sequence[RequestClass]) -> bool:
 def _list_by_kind(log: Recording) -> list[RequestClass]:
     """A log has no more kinds than there can be classes, unless it was made by hand."""
     count = len(log.kinds) if len(log.kinds) <= CLASSES_AT_MOST else CLASSES_AT_MOST - 1
-    return [RequestClass(kind=number) for number in range(count)] + [RequestClass()] * (count < len(log.kinds))
+    return [RequestClass.model_validate({"kind": number}) for number in range(count)] + [_REST] * (count < len(log.kinds))
 
 
 def _list_by_endpoint(classes: Sequence[RequestClass], log: Recording, routes: _RouteFinder) -> list[RequestClass]:
@@ -125,11 +128,11 @@ def _list_by_endpoint(classes: Sequence[RequestClass], log: Recording, routes: _
     named = [request_class for request_class in classes if request_class.endpoint]
     places = {log.place_of(str(request_class.endpoint)) for request_class in named}
     apart = [
-        RequestClass(endpoint=name)
+        RequestClass.model_validate({"endpoint": name})
         for place, (name, kind) in enumerate(zip(log.endpoints, routes.endpoints, strict=True))
         if log.kind is None and "/" in name and kind.position != routes.main and place not in places
     ]
     if not apart:
         return list(classes)
-    rest = [request_class for request_class in classes if not request_class.endpoint] or [RequestClass()]
+    rest = [request_class for request_class in classes if not request_class.endpoint] or [_REST]
     return [*named, *apart][: CLASSES_AT_MOST - 1] + rest

@@ -171,7 +171,7 @@ REASONS = {
     "example_traffic": Reason(
         "approximated",
         N_(
-            "No scenario or log was given, so traffic and server capacities are examples. "
+            "No scenario or log shows the traffic, so it and the server capacities are examples. "
             "Add a log, or state --rate, --service-time and --workers."
         ),
         True,
