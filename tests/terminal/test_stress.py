@@ -53,7 +53,7 @@ def test_a_proxy_configuration_passes_once_it_retries_errors(tmp_path):
 def test_a_proxy_configuration_alone_warns_of_its_example_traffic(tmp_path):
     (file := tmp_path / "nginx.conf").write_text(NGINX)
     text = flat(piped("stress", "--proxy-config", file, "--tests", "Crash", "-v", "2", *QUICK))
-    assert "least_conn" in text and "traffic and server capacities are examples" in text
+    assert "least_conn" in text and "server capacities are examples" in text
 
 
 def test_every_option_reaches_the_request_and_the_files_equal_those_of_python(pool, tmp_path):

@@ -69,7 +69,7 @@ def test_a_log_that_shows_no_pool_is_refused_until_one_is_chosen():
     assert (log.rows, len(log.kinds), count_warned(log, pool_notes.ASSUMED)) == (40, 2, 40)
 
 
-@pytest.mark.parametrize(("has_servers", "rows", "assumed"), [(True, 20, 0)])
+@pytest.mark.parametrize(("has_servers", "rows", "assumed"), [(True, 20, 0), (False, 40, 40)])
 def test_only_the_log_can_settle_try_files(has_servers, rows, assumed):
     config = "upstream app { server 10.0.0.1; } server { location / { try_files $uri @app; } location @app { proxy_pass http://app; } }"
     log = split(config, write_nginx([PAGE, STATIC] * 20, has_servers)).recordings["app"]
