@@ -22,25 +22,27 @@ _WITH_BODY = ("PUT", "PROPFIND", "PROPPATCH")
 Rows = NDArray[np.bool_]
 
 
-def add_logged_traffic(config: Config, setups: Sequence[ProxySetup], log: Recording, earlier: ProxyOrigin | None) -> Config:
+def add_logged_traffic(config: Config, setup: ProxySetup, others: Sequence[int], log: Recording, earlier: ProxyOrigin | None) -> Config:
     """`config` with the share of `log` that the proxy does not repeat, unless the user has stated one, and with its streamed responses.
 
-    setups: one for each of the routes of `config`, the main route first. earlier: the proxy that the scenario had before.
+    others: the positions of `config.routes`. earlier: the proxy that the scenario had before.
     """
     imported = {0, round_share(log.non_idempotent_share)}
     if earlier:
         imported.add(_measure_share(log, earlier.product, earlier.directives))
     if log.methods and config.non_idempotent_share in imported:
-        share = _measure_share(log, setups[0].product, setups[0].selection.directives)
-        classes = [_mark_unrepeated(request_class, setups[request_class.route]) for request_class in config.classes]
+        selection = setup.selection
+        share = _measure_share(log, setup.product, selection.directives)
+        routes = [selection, *(selection.routes[position] if selection.routes else selection for position in others)]
+        classes = [_mark_unrepeated(each, setup.product, routes[each.route].directives) for each in config.classes]
         config = config.model_copy(update={"non_idempotent_share": share, "classes": classes})
     return _mark_streams(config, log) if config.service.law == "recorded" else config
 
 
-def _mark_unrepeated(request_class: RequestClass, setup: ProxySetup) -> RequestClass:
+def _mark_unrepeated(request_class: RequestClass, product: ProductKey, directives: Sequence[Directive]) -> RequestClass:
     if not request_class.method:
         return request_class
-    is_repeated = request_class.method in set(IDEMPOTENT) & set(_list_repeated(setup.product, setup.selection.directives))
+    is_repeated = request_class.method in set(IDEMPOTENT) & set(_list_repeated(product, directives))
     return request_class.model_copy(update={"non_idempotent_share": float(not is_repeated)})
 
 

@@ -67,7 +67,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     _place_servers(setup, derived, has_keys, findings)
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     if recording is not None:
-        new = add_logged_traffic(new, [setup, *(setup.follow_route(group[0]) for group in groups[1:])], recording, document.proxy)
+        new = add_logged_traffic(new, setup, [group[0] for group in groups[1:]], recording, document.proxy)
     new, guesses = guess_traffic(new) if scenario is None else (new, {})
     actions = _actions(document, old, new, findings)
     canonical = new.model_dump(mode="json")

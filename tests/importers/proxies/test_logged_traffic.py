@@ -5,6 +5,8 @@ from io import BytesIO
 import pytest
 
 from simulator.importers import logs, proxies
+from simulator.inputs.replayed_log import NO_ROUTES
+from simulator.inputs.simulation_inputs import Inputs, Options, combined
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.baseline import baseline_of
 from tests.importers.logs.shop_logs import CONFIGS, EXPORT, ORDER, PAGE, Row, read_setup, write_log
@@ -118,3 +120,17 @@ def test_a_stored_log_keeps_its_routes_only_while_the_file_has_them():
     assert proxies.check_routes(log, document.proxy, read_setup(CONFIGS["nginx"], "app")) is log
     again = parse(proxies.apply(reordered, document.document(), proxies.check_routes(log, document.proxy, reordered)))
     assert again.proxy.names.routes == document.proxy.names.routes and again.options.retries.try_timeout_ms == 9000
+
+
+def test_a_method_is_repeated_or_not_by_its_own_route():
+    config = CONFIGS["caddy"].replace("10.0.0.2:80\n", "10.0.0.2:80 {\n lb_retries 1\n lb_retry_match method GET PUT\n }\n", 1)
+    setup, rows = read_setup(config, "10.0.0.1:80"), [row._replace(method="PUT") for row in (PAGE, PAGE, EXPORT)]
+    log = logs.read(BytesIO(write_log("caddy", rows * 10).encode()), "log", current=setup.current())
+    classes = parse(proxies.apply(setup, logs.scenario(log), log)).options.classes
+    assert [(kind.route, kind.non_idempotent_share) for kind in classes] == [(0, 1), (1, 0)]
+
+
+def test_another_log_without_the_configuration_takes_the_main_route():
+    (_, document), (other, _) = import_shop(SHOP * 5), import_shop(SHOP * 6, is_split=False)
+    inputs = combined(Options(), Inputs(document), other, None)
+    assert (inputs.document.options.classes, inputs.document.recordings()) == ([], [other.key]) and NO_ROUTES in inputs.log.warnings
