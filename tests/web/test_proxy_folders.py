@@ -5,7 +5,7 @@ import zipfile
 
 import pytest
 
-from tests.importers.proxies.test_folders import MAIN, SITES
+from tests.importers.proxies.nginx_folder import MAIN, SITES
 from tests.web.proxy_uploads import CONFIG, LOG_PREVIEW, created, file
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]

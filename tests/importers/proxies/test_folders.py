@@ -12,13 +12,10 @@ from simulator.importers.proxies.patching.patch import make_patch
 from simulator.inputs.simulation_inputs import read_proxy_setup
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
+from tests.importers.proxies.nginx_folder import MAIN, SITE, SITES, UPSTREAM
 from tests.importers.proxies.patching import fix_config, run_patch, write_files
 from tests.importers.proxies.reading import scenario
 
-UPSTREAM = "upstream shop {\n  server 10.0.0.1:80;\n  server 10.0.0.2:80;\n}"
-SITE = "server {\n  location / {\n    proxy_pass http://shop;\n    include snippets/proxy.conf;\n  }\n}\n"
-SITES = {"conf.d/pool.conf": UPSTREAM, "sites-enabled/shop": SITE, "snippets/proxy.conf": "proxy_read_timeout 7s;\n"}
-MAIN = "events {}\nhttp {\n  include /etc/nginx/conf.d/*.conf;\n  include sites-enabled/*;\n}\n"
 CADDY_SITE = "shop.example {\n\treverse_proxy 10.0.0.1:80 10.0.0.2:80 {\n\t\tlb_policy round_robin\n\t}\n}\n"
 SERVICE = (
     "http:\n  services:\n    shop:\n      loadBalancer:\n        servers:\n"
