@@ -12,7 +12,7 @@ from simulator.inputs.simulation_inputs import read_proxy_setup
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.patching import fix_config, run_patch, write_files
 from tests.importers.proxies.reading import read
-from tests.importers.proxies.test_folders import import_setup, upload_flat, upload_zip
+from tests.importers.proxies.uploading import import_setup, upload_flat, upload_zip
 
 BOOTSTRAP = """\
 node: {id: edge, cluster: edge}

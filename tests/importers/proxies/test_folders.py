@@ -1,7 +1,6 @@
 """A configuration that is a folder, an archive or several uploaded files."""
 
 import io
-import zipfile
 from pathlib import Path
 
 import pytest
@@ -10,11 +9,10 @@ from simulator.importers import proxies
 from simulator.importers.proxies.included_files import MAX_FILES
 from simulator.importers.proxies.patching.patch import make_patch
 from simulator.inputs.simulation_inputs import read_proxy_setup
-from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.nginx_folder import MAIN, SITE, SITES, UPSTREAM
 from tests.importers.proxies.patching import fix_config, run_patch, write_files
-from tests.importers.proxies.reading import scenario
+from tests.importers.proxies.uploading import import_setup, upload_flat, upload_zip
 
 CADDY_SITE = "shop.example {\n\treverse_proxy 10.0.0.1:80 10.0.0.2:80 {\n\t\tlb_policy round_robin\n\t}\n}\n"
 SERVICE = (
@@ -44,27 +42,6 @@ FOLDERS = {
         "routers.yml",
     ),
 }
-
-
-def upload(files):
-    unpacked, root = proxies.unpack_uploads([(name, io.BytesIO(content)) for name, content in files])
-    return proxies.read_files(unpacked, None, root)
-
-
-def upload_zip(files, folder="project/etc/"):
-    archive = io.BytesIO()
-    with zipfile.ZipFile(archive, "w") as zipped:
-        for name, text in files.items():
-            zipped.writestr(folder + name, text)
-    return upload([("config.zip", archive.getvalue())])
-
-
-def upload_flat(files):
-    return upload([(Path(name).name, text.encode()) for name, text in files.items()])
-
-
-def import_setup(setup):
-    return parse(proxies.apply(setup, scenario(servers=[{"count": 2}])))
 
 
 @pytest.mark.parametrize("name", FOLDERS)
