@@ -8,7 +8,6 @@ import distviz
 from simulator.browser_engine.links import decoded
 from simulator.browser_engine.studies import computation
 from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, describe_pool
-from tests.importers.proxies.test_example_traffic import import_pool
 from tests.in_browser.native import Worker
 
 pytestmark = pytest.mark.slow
@@ -116,6 +115,6 @@ def test_a_challenge_has_no_stress_test():
     worker.ask("POST", "stress-tests/", {"run": run}, 409)
 
 
-def test_example_traffic_can_be_stated():
-    test = start(Worker(), document=import_pool("", "").document(), traffic={"workers": 12})
-    assert [(item["value"], item["is_guessed"]) for item in test["stress"]["inputs"]] == [(40, True), (100, True), (12, False)]
+def test_only_example_traffic_can_be_stated():
+    refusal = Worker().ask("POST", "stress-tests/", SMALL | {"pool": POOL, "traffic": {"workers": 12}}, status=400)
+    assert refusal["field"] == "traffic"
