@@ -119,7 +119,7 @@ def test_a_cell_opens_a_run_of_its_own_pool(load):
     "text", [NGINX.replace("        proxy_next_upstream off;\n", ""), HAPROXY, CADDY, TRAEFIK], ids=lambda text: text.split()[0]
 )
 def test_one_patch_gives_every_pool_its_own_fix(load, tmp_path, text):
-    request = {"tests": ["none", "unreachable"], "seeds": 2, "fault_s": 15, "locks": ["servers"]}
+    request = {"tests": ["none", "unreachable"], "seeds": 2, "fault_s": 15, "locks": ["servers"], "options": {"health.path": "/up"}}
     found = distviz.fix(load(text), **request, jobs=1)
     fixed = [pool["config"] for pool in list_pools(found.apply().document)]
     names = [row.title for row in found.result.rows if row.is_own]
