@@ -14,7 +14,7 @@ def with_stated_traffic(document: ScenarioDocument, rate: float | None, service_
     from simulator.scenarios.traffic_facts import state_traffic  # it loads the load balancer
 
     try:
-        return state_traffic(document, {**stated})
+        return state_traffic(document, {str(fact): value for fact, value in stated.items()})
     except Mistake as mistake:
         if mistake.field == "traffic":
             raise InputError(_explain_refusal(FACT_FLAGS[next(iter(stated))])) from None

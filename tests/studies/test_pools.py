@@ -125,7 +125,7 @@ def test_one_patch_gives_every_pool_its_own_fix(load, tmp_path, text):
     names = [row.title for row in found.result.rows if row.is_own]
     assert fixed == [distviz.fix(load(text, name), **request, jobs=1).apply().document.config for name in names]
     subprocess.run(["patch", "-p1", "--fuzz=0"], input=found.patch(), cwd=tmp_path, check=True)
-    patched = load((tmp_path / "proxy.conf").read_text())
+    patched = distviz.load_scenario(load((tmp_path / "proxy.conf").read_text()), request["options"])
     assert [pool["config"] for pool in list_pools(patched.document)] == fixed
 
 

@@ -97,7 +97,9 @@ def _add_verdict(result: FixResult, overview: Overview, found: Found, reports: M
         overview.list_warnings(reports),
         " ".join([*(fix.key for fix in result.fixes), *(str(row.passed) for row in result.rows)]),
     )
-    limits = joined(overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact and result.missing_fact.text)
+    limits = joined(
+        overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact.text if result.missing_fact else ""
+    )
     return replace(
         result,
         headline=report.headline,

@@ -117,7 +117,7 @@ def _add_verdict(grid: Grid, result: StressResult) -> StressResult:
         rows=rows,
         report=replace(report, tables=(*report.tables, *build_route_tables(result.tests, rows))),
         passed=None if passed and grid.undecided else passed,
-        caveat=joined(result.missing_fact and result.missing_fact.text, verdict.write_caveat(grid, result.tests)),
+        caveat=joined(result.missing_fact.text if result.missing_fact else "", verdict.write_caveat(grid, result.tests)),
         names={keys[row]: name for row in (OWN_ROW, grid.leader) if (name := _find_name(grid, row, report.headline))},
         offer=verdict.offer_load(grid),
     )

@@ -83,7 +83,9 @@ def _add_verdict(overview: Overview, found: Found, reports: Mapping[int, Report]
         " ".join(str(row.passed) for row in result.rows),
     )
     row, test, _cell = failures[0] if failures else (result.rows[0], result.tests[0], None)
-    caveat = joined(overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact and result.missing_fact.text)
+    caveat = joined(
+        overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact.text if result.missing_fact else ""
+    )
     return replace(result, report=report, passed=passed, caveat=caveat, focus=(row.key, test.key))
 
 
