@@ -16,8 +16,8 @@ QUICK = ("--seeds", "2", "--fault-duration", "15", "--jobs", "1")
 
 @pytest.fixture
 def sample(tmp_path):
-    for name in ("nginx.conf", "access.log"):
-        (tmp_path / name).write_bytes(read_example(name))
+    for name, content in read_example().items():
+        (tmp_path / name).write_bytes(content)
     return "--proxy-config", tmp_path / "nginx.conf", "--recording", tmp_path / "access.log"
 
 
