@@ -221,7 +221,7 @@ REASONS = {
     "repeated_address": Reason(
         "approximated", N_("Servers that repeat the address of another, but are simulated with a capacity of their own: {count}."), True
     ),
-    "routing": Reason("ignored", N_("Routing rules are not evaluated: all of the scenario's requests go to the selected servers.")),
+    "routing": Reason("ignored", N_("It decides which route a request takes, and sets no option of the pool.")),
     "rules": Reason("ignored", N_("Rules that reject or delay requests are not evaluated."), True),
     "per_client": Reason(
         "ignored",

@@ -103,7 +103,7 @@ def _add_verdict(result: FixResult, overview: Overview, found: Found, reports: M
     return replace(
         result,
         headline=report.headline,
-        caveat=joined(limits, _name_short_pools(result, overview, found), name_restrictions(result)),
+        caveat=joined(limits, _name_short_pools(result, overview, found), _name_alternatives(overview, found), name_restrictions(result)),
         withheld=overview.merge_sentences({pool: own.withheld for pool, own in found.items()}),
         report=report,
         passed=passed,
@@ -135,3 +135,10 @@ def _name_short_pools(result: FixResult, overview: Overview, found: Found) -> st
     """The pools that the other fix helps further."""
     pools = [pool for pool, fix in choose_fixes(found, SERVERS).items() if fix.key == SERVERS]
     return Phrase(N_("More servers would help {names}."), names=overview.list_names(pools)) if pools and result.best == SETTINGS else ""
+
+
+def _name_alternatives(overview: Overview, found: Found) -> str:
+    """Only a pool's own search offers a change that does harm."""
+    pools = [pool for pool, result in found.items() if result.alternative]
+    template = N_("A search in one pool alone also offers a change with a drawback for {names}.")
+    return Phrase(template, names=overview.list_names(pools)) if pools else ""
