@@ -96,13 +96,8 @@ def test_include_reads_nothing_from_disk(visitor, tmp_path, monkeypatch, pattern
 
 
 def test_one_of_several_upstreams_is_chosen(visitor):
-    preview = visitor.post(PREVIEW, {"file": file(TWO_UPSTREAMS)}).json()
-    assert preview == {"upstreams": ["shop", "search"], "upstream": None, "report": None}
-    both = {"file": file(access_log(), "access.log"), "proxy_config": file(TWO_UPSTREAMS)}
-    for url, fields in ((CONFIG, {"file": file(TWO_UPSTREAMS)}), (LOG, both)):
-        error = visitor.post(url, fields).json()
-        assert error["field"] == "upstream" and "search" in error["error"]
-    assert not Scenario.objects.filter(builtin=False).exists() and not Recording.objects.exists()
+    preview = visitor.post(PREVIEW, {"file": file(TWO_UPSTREAMS), "upstream": "search"}).json()
+    assert (preview["upstreams"], preview["upstream"], len(preview["pools"])) == (["shop", "search"], "search", 1)
     config = created(visitor.post(CONFIG, {"file": file(TWO_UPSTREAMS), "upstream": "search"}))["document"]["config"]
     assert (config["strategy"]["name"], sum(group["count"] for group in config["servers"])) == ("weighted_least_connections", 2)
 

@@ -9,6 +9,7 @@ from simulator.browser_engine.links import Link, builtin, link_to, parsed, with_
 from simulator.browser_engine.studies.links import decode_request
 from simulator.rendering.series_colours import strategy_of
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.pool_documents import select_pool
 from simulator.scenarios.traffic_facts import state_traffic
 from simulator.stage.data import JsonObject
 from simulator.studies.causes.tasks import IN_CHALLENGE
@@ -38,7 +39,8 @@ def read_body(wanted: StressSource, body: JsonObject) -> Source:
         raise refuse_server_feature(404)
     source = readers[kind](getattr(wanted, kind))
     choices = {name: value for name, value in body.items() if name not in wanted.model_fields_set}
-    link = _add_traffic(source.link, wanted.traffic) if wanted.traffic else source.link
+    link = link_to(select_pool(source.link.document(), wanted.upstream)) if wanted.upstream else source.link
+    link = _add_traffic(link, wanted.traffic) if wanted.traffic else link
     return Source(link, {**source.request, **choices})
 
 

@@ -35,7 +35,7 @@ from simulator.scenarios.spelling import similar
 from simulator.parts.balancing.strategies import strategies
 
 __all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "SplitLog", "figures", "formats", "parse_mapping",
-           "preview", "provenance", "read", "read_pools", "readable", "replay", "scenario", "source_role"]
+           "preview", "preview_pools", "provenance", "read", "read_pools", "readable", "replay", "scenario", "source_role"]
 
 
 def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
@@ -78,11 +78,26 @@ def read_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], 
     """
     limits = limits or Limits()
     source = Source(file if mapping else refuse_traces(file, limits), limits)
-    stated = CurrentSetup(servers, strategy=strategy)
+    agreed = configured_mapping(mapping, source.head, currents[0].log_formats)
+    return _split(source, filename, agreed, limits, currents, CurrentSetup(servers, strategy=strategy))
+
+
+def preview_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], mapping: Mapping | dict | None, limits: Limits,
+                  servers: int | None, strategy: str | None) -> tuple[Preview, SplitLog]:
+    """What `read_pools` gives, and the preview of the busiest pool."""
+    source = Source(file if mapping else refuse_traces(file, limits), limits)
+    agreed = configured_mapping(mapping, source.head, currents[0].log_formats)
+    names, rows = head_rows(agreed, source.head)
+    log = _split(source, filename, agreed, limits, currents, CurrentSetup(servers, strategy=strategy))
+    shown = agreed if currents[1:] else with_hash(agreed, currents[0])  # sent back, one pool's hash would apply to all
+    return Preview(shown, columns_of(names, rows), first_rows(rows), next(iter(log.recordings.values()))), log
+
+
+def _split(source: Source, filename: str, mapping: Mapping, limits: Limits, currents: Sequence[CurrentSetup],
+           stated: CurrentSetup) -> SplitLog:
     for current in (stated, *currents):
         _checked(current)
-    agreed = configured_mapping(mapping, source.head, currents[0].log_formats)
-    return split_log(source, _name(filename), agreed, limits, currents, stated)
+    return split_log(source, _name(filename), mapping, limits, currents, stated)
 
 
 def replay(recording: Recording, servers: int | None = None) -> dict:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from io import BytesIO
@@ -12,6 +13,7 @@ from django.core.files.uploadedfile import UploadedFile
 from simulator.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
 from simulator.importers.deferred import logs, proxies
+from simulator.inputs.simulation_inputs import Inputs, Options, combined
 from simulator.rendering.told import said
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see, needs_create
@@ -20,6 +22,7 @@ from simulator.runs.models import Recording, Scenario
 from simulator.runs.privacy.redaction import redacted_document
 from simulator.runs.shelf import save_scenario
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.pool_documents import format_key, has_several_pools, list_pools, name_pool
 from simulator.scenarios.wants import one_of
 from simulator.stage.systems import strategy_titles
 
@@ -67,9 +70,13 @@ class ProxyFile:
             )
         if self.product() not in (None, imported.proxy.product):
             raise Mistake("file", N_("This is the configuration of another proxy. Choose the file that you imported."))
-        if self.upstream is None and imported.proxy.upstream in self.upstreams():
-            return replace(self, upstream=imported.proxy.upstream).setup()
-        return self.setup()
+        if has_several_pools(imported):
+            if self.upstream:
+                raise Mistake("upstream", N_("This fix is one patch for all pools. Omit upstream, or search for a fix for that upstream."))
+            return self.setup()
+        upstreams = self.upstreams()
+        known = (name for name in (name_pool(list_pools(imported)[0], 0), imported.proxy.upstream) if name in upstreams)
+        return replace(self, upstream=self.upstream or next(known, None)).setup()
 
     def _unpack(self) -> tuple[dict[str, bytes], Path | None]:
         return proxies.unpack_uploads([(name, BytesIO(content)) for name, content in self.uploads])
@@ -83,13 +90,19 @@ class LogSetup:
     strategy: str | None = None
     proxy: ProxyFile | None = None
 
-    def read(self) -> tuple[logs.CurrentSetup, proxies.ProxySetup | None]:
-        """The setup as the log importer takes it, and the parsed configuration if there is one."""
+    def read(self) -> proxies.ProxySetup | None:
+        """The parsed configuration, if there is one. Raises Mistake, also for an unknown strategy."""
         if self.strategy and self.strategy not in strategy_titles():
             raise Mistake("strategy", Phrase(N_("{field} must be {wanted}."), field="strategy", wanted=one_of(strategy_titles())))
-        setup = self.proxy.setup() if self.proxy else None
-        current = setup.current() if setup else logs.CurrentSetup()
-        return replace(current, workers=self.workers or current.workers, strategy=self.strategy or current.strategy), setup
+        return self.proxy.setup() if self.proxy else None
+
+    def describe(self) -> logs.CurrentSetup:
+        """As the log importer takes it without a configuration."""
+        return logs.CurrentSetup(workers=self.workers, strategy=self.strategy or None)
+
+    def describe_pools(self, setup: proxies.ProxySetup) -> list[logs.CurrentSetup]:
+        """The same for each pool of a configuration. `strategy` is not applied, because it describes only the busiest."""
+        return [replace(pool.current(), workers=self.workers) for pool in setup.list_pools()]
 
 
 def proxy_file(files: Sequence[UploadedFile], upstream: str | None, field: str = "file") -> ProxyFile:
@@ -103,22 +116,41 @@ def proxy_file(files: Sequence[UploadedFile], upstream: str | None, field: str =
 
 
 def preview_proxy_config(file: ProxyFile, base: Scenario | None, who: Who) -> dict[str, object]:
-    """{"upstreams", "upstream", "report"}. The last two are null until one of several upstreams is chosen."""
+    """The pools of a file, and the directive report of the first."""
     needs_create(who)
     return web_jobs.call(_preview, file, base and redacted_document(base, who), _find_log(base, who))
 
 
 def store_proxy_config(file: ProxyFile, base: Scenario | None, who: Who, visibility: str = "private", confirmed: bool = False) -> Scenario:
-    """Save a scenario with the file's load balancer. It has the traffic, actions and server capacities of `base`, if given."""
+    """Save one scenario with the file's pools. The first has the traffic, actions and server capacities of `base`, if given."""
     needs_create(who)
     document = web_jobs.call(_document, file, base and redacted_document(base, who), _find_log(base, who))
     return save_scenario(document, who, visibility=visibility, confirmed=confirmed)
 
 
-def report_for(scenario: Mapping[str, object]) -> dict[str, object]:
+def report_for(document: ScenarioDocument) -> dict[str, object]:
     """The directive report of a scenario that is not saved yet, with all of its warnings."""
-    document = parse(dict(scenario))
     return dict(proxies.report_of(document, said) or {}) | {"warnings": [said(warning) for warning in scenario_warnings(document)]}
+
+
+def describe_survey(setup: proxies.ProxySetup, base: Inputs | None, log: logs.SplitLog | None = None) -> dict[str, object]:
+    """The pools in use, in the order of their scenario, the unused ones, and those that cannot be read."""
+    from simulator.inputs.pool_traffic import order_pools  # it loads the importers
+
+    routes = Counter(route.pool for route in setup.configuration.list_routes())
+    ordered = order_pools(setup, log, base.document if base else None, base.recordings if base else {})
+    pools = [
+        {
+            "key": format_key(index),
+            "name": pool.setup.upstream,
+            "servers": len(pool.setup.selection.addresses),
+            "routes": routes[pool.setup.upstream],
+            "requests": pool.requests if log else None,
+        }
+        for index, pool in enumerate(ordered)
+    ]
+    unused, unread = (setup.survey.unused, setup.survey.unread) if setup.survey else ([], {})
+    return {"pools": pools, "unused": unused, "unread": [{"name": name, "cause": said(error.sentence)} for name, error in unread.items()]}
 
 
 def _find_log(base: Scenario | None, who: Who) -> int | None:
@@ -128,20 +160,21 @@ def _find_log(base: Scenario | None, who: Who) -> int | None:
     return visible[0].pk if visible else None
 
 
-def _apply(setup: proxies.ProxySetup, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
+def _read_base(base: Mapping[str, object] | None, log: int | None) -> Inputs | None:
     row = Recording.objects.filter(pk=log).first()
-    stored = proxies.check_routes(logs.Recording.from_bytes(bytes(row.arrays)), parse(base).proxy, setup) if row and base else None
-    return dict(proxies.apply(setup, base, stored))
+    return Inputs(parse(dict(base)), {row.key: logs.Recording.from_bytes(bytes(row.arrays))} if row else {}) if base else None
 
 
 def _document(file: ProxyFile, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
-    return _apply(file.setup(), base, log)
+    return combined(Options(), _read_base(base, log), None, file.setup()).document.document()
 
 
 def _preview(file: ProxyFile, base: dict[str, object] | None, log: int | None) -> dict[str, object]:
-    upstreams = file.upstreams()
-    if file.upstream is None and len(upstreams) > 1:
-        return {"upstreams": upstreams, "upstream": None, "report": None}
-    setup = file.setup()
-    report = setup.report(said) if base is None else report_for(_apply(setup, base, log))
-    return {"upstreams": upstreams, "upstream": file.upstream or next(iter(upstreams), None), "report": report}
+    setup, inputs = file.setup(), _read_base(base, log)
+    upstreams = setup.configuration.names()
+    return {
+        "upstreams": upstreams,
+        "upstream": file.upstream or (upstreams[0] if len(upstreams) == 1 else None),
+        "report": report_for(combined(Options(), inputs, None, setup).document) if inputs else setup.report(said),
+        **describe_survey(setup, inputs),
+    }

@@ -19,12 +19,14 @@ from simulator.runs.recordings.fits import Copy, find_copies, select_copies
 from simulator.scenarios.mistake import kept
 from simulator.importers.deferred import logs
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.pool_documents import list_recordings
 from simulator.scenarios.recordings.recording import Recording as Requests  # a run needs no importer
 
 KEPT_LOADED = 4
 """Recordings that a process keeps unpacked."""
 
 SMALL_ROWS = 200_000
+SMALL_POOLS = 4
 
 
 def formats_of_logs() -> dict[str, str]:
@@ -93,9 +95,9 @@ def traffic_of(document: dict, owner: Owned) -> dict | None:
 
 
 def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, Requests]:
-    """The Recordings that `document` names, by key; Mistake where `who` may see none with that key."""
+    """The Recordings that `document` and its other pools name, by key; Mistake where `who` may see none with that key."""
     inputs = {}
-    for key in document.recordings():
+    for key in list_recordings(document):
         visible = [row for row in Recording.objects.defer("arrays").filter(key=key) if can_see(who, row)]
         if not visible:
             # Without the key, which is a hash over the names in the log.
@@ -108,9 +110,12 @@ def inputs_for(document: ScenarioDocument, who: Who) -> dict[str, Requests]:
 
 
 def has_large_inputs(document: ScenarioDocument) -> bool:
-    """Whether `document` names a Recording that the web server should leave to a job."""
-    named = document.recordings()
-    return bool(named) and Recording.objects.filter(key__in=named, rows__gt=SMALL_ROWS).exists()
+    """Whether `document` names Recordings, or has so many pools, that the web server should leave it to a job."""
+    if document.pools and len(document.pools.others) >= SMALL_POOLS:
+        return True
+    named = list_recordings(document)
+    sizes = dict(Recording.objects.filter(key__in=named).values_list("key", "rows")) if named else {}
+    return sum(sizes.values()) > SMALL_ROWS
 
 
 def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[str, Requests]:

@@ -10,8 +10,9 @@ from django.db import transaction
 from django.utils.translation import gettext
 
 from simulator.engine.words import N_
-from simulator.importers.deferred import detection, logs, proxies
+from simulator.importers.deferred import detection, logs
 from simulator.inputs.architectures import WRONG_ENDPOINT, read_architecture, with_remarks
+from simulator.inputs.simulation_inputs import Inputs, Options, combined
 from simulator.runs import Mistake
 from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.jobs import web_jobs
@@ -75,9 +76,12 @@ def _preview(
             "warnings": [gettext(_NO_LOG[kind])],
             "send_to": proxy_config.ADDRESS if kind == PROXY_CONFIG else ADDRESS,
         }
-    current, proxy = setup.read()
-    found = logs.preview(file, filename, mapping, logs.Limits(max_bytes=who.budget.upload_bytes), servers, current)
-    return found.document(gettext) | ({"proxy": proxy_config.report_for(_replay(found.recording, proxy))} if proxy else {})
+    proxy, limits = setup.read(), logs.Limits(max_bytes=who.budget.upload_bytes)
+    if proxy is None:
+        return logs.preview(file, filename, mapping, limits, servers, setup.describe()).document(gettext)
+    found, log = logs.preview_pools(file, filename, setup.describe_pools(proxy), mapping, limits, servers, setup.strategy or None)
+    report = proxy_config.report_for(combined(Options(today=servers), None, log, proxy).document)
+    return found.document(gettext) | {"proxy": report} | proxy_config.describe_survey(proxy, None, log)
 
 
 def store_replay(
@@ -92,6 +96,7 @@ def store_replay(
 ) -> tuple[Recording, str | None]:
     """Store a log. Returns it with the key of the scenario that replays it on `setup`, or None if the user has deleted that.
 
+    With a configuration, each pool gets a recording, and that of the busiest is returned.
     The same content twice is one recording. A log that is imported again with a setup gets the new fit and a scenario for it.
     Raises Mistake (415) for a file of another kind.
     """
@@ -139,9 +144,8 @@ def _stored(
         raise Mistake("file", _NO_LOG[kind], status=415)
     needs_create(who)
     needs_quota(who)
-    current, proxy = setup.read()
-    read = logs.read(file, name or filename, mapping, logs.Limits(max_bytes=who.budget.upload_bytes), servers, current)
-    document = parse(_replay(read, proxy)).document()
+    inputs = _read_replay(file, name or filename, mapping, logs.Limits(max_bytes=who.budget.upload_bytes), servers, setup)
+    document, (read, *others) = inputs.document.document(), inputs.recordings.values()
     replays = mine(who, Scenario.objects.filter(document__icontains=read.key)).order_by("-created")
     with transaction.atomic():
         known = any(who.made(row) for row in Recording.objects.defer("arrays").filter(key=read.key))
@@ -149,12 +153,21 @@ def _stored(
             return keep(read, who, visibility).pk, replays.values_list("key", flat=True).first()
         same = next((row for row in replays if row.document == document), None)
         scenario = same or save_scenario(document, who, visibility=visibility, confirmed=True)
+        for other in others:
+            keep(other, who, visibility, refit=True)
         return keep(read, who, visibility, refit=True).pk, scenario.key
 
 
-def _replay(recording: logs.Recording, proxy: proxies.ProxySetup | None) -> dict[str, object]:
-    """The scenario that replays `recording`, behind the user's proxy if they gave its configuration."""
-    return dict(proxies.apply(proxy, logs.scenario(recording), recording) if proxy else logs.replay(recording))
+def _read_replay(
+    file: BinaryIO, name: str, mapping: dict[str, object] | None, limits: logs.Limits, servers: int | None, setup: LogSetup
+) -> Inputs:
+    """The scenario that replays a log, behind the user's proxy if they gave its configuration. The busiest pool's recording is first."""
+    proxy = setup.read()
+    if proxy is None:
+        read = logs.read(file, name, mapping, limits, servers, setup.describe())
+        return Inputs(parse(logs.replay(read)), {read.key: read})
+    log = logs.read_pools(file, name, setup.describe_pools(proxy), mapping, limits, servers, setup.strategy or None)
+    return combined(Options(today=servers), None, log, proxy)
 
 
 def _read(function: Callable[[BinaryIO, *Arguments], T], file: BinaryIO, *arguments: *Arguments) -> T:

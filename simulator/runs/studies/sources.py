@@ -10,6 +10,7 @@ from simulator.runs.models import Comparison, Experiment, Recording, Run, Scenar
 from simulator.runs.privacy.redaction import known_scenario, redacted_document
 from simulator.runs.recordings.storage import described
 from simulator.scenarios.document import parse
+from simulator.scenarios.pool_documents import select_pool
 from simulator.scenarios.traffic_facts import state_traffic
 from simulator.studies.stress.balancer.pool import describe_pool
 
@@ -51,6 +52,11 @@ def read_pool(raw: Json) -> Source:
     servers = raw.get("servers")
     is_large = bool(raw.get("proxy")) and isinstance(servers, int | float) and servers > SMALL_POOL
     return Source(web_jobs.call(describe_pool, raw, small=not is_large))
+
+
+def narrow_source(source: Source, upstream: str) -> Source:
+    """The scenario of one of its pools."""
+    return source._replace(document=select_pool(parse(dict(source.document)), upstream).document())
 
 
 def add_traffic(source: Source, raw: Json) -> Source:

@@ -11,6 +11,8 @@ from simulator.routes.runs import SCENARIO_DOCUMENT
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.stress.request import StressRequest
 
+_BESIDE_SOURCE = {"traffic", "upstream"}
+
 
 class StressSource(Request):
     """The scenario to test."""
@@ -24,19 +26,22 @@ class StressSource(Request):
     fix: Omittable[Id] = Field(None, description=N_("The id of a search for a fix, whose scenario is tested without the fix."))
     pool: Omittable[JsonObject] = None
     traffic: Omittable[JsonObject] = None
+    upstream: Omittable[ExactText] = Field(
+        None, min_length=1, max_length=1000, description=N_("The only pool of the scenario to test: its name, or the key of its row.")
+    )
 
     example = {"pool": {"servers": 3, "rate_per_s": 10, "service_ms": 50}, "tests": ["crash"], "seeds": 2, "fault_s": 5}
 
     @property
     def kind(self) -> str:
         """The field that names the scenario."""
-        (name,) = self.model_fields_set - {"traffic"}
+        (name,) = self.model_fields_set - _BESIDE_SOURCE
         return name
 
     @classmethod
     def check_combination(cls, given: Collection[str]) -> None:
         """There is exactly one source."""
-        if len({*given} - {"traffic"}) != 1:
+        if len({*given} - _BESIDE_SOURCE) != 1:
             raise Mistake("scenario", N_("Give exactly one of scenario, document, run, comparison, recording, stress_test, fix and pool."))
 
     @classmethod

@@ -8,7 +8,7 @@ from simulator.runs.models import State
 from simulator.routes.runs import OBJECTIVE, SCENARIO_DOCUMENT, SCENARIO_KEY  # noqa: F401  for other modules' shapes
 from simulator.web.api.change_serializers import ChangeShape, MeasureShape
 from simulator.web.recordings.architecture_serializers import TraceFields
-from simulator.web.recordings.proxy_serializers import WARNINGS, AdviceFields, LogSetupFields, ProxyReportShape
+from simulator.web.recordings.proxy_serializers import WARNINGS, AdviceFields, LogSetupFields, PoolFields, ProxyReportShape
 from simulator.web.api.document_field import Document
 from simulator.web.api.request_serializers import serializer_of
 
@@ -305,7 +305,7 @@ class SystemShape(s.Serializer):
     url = s.CharField(help_text=N_("The system's model description."))
 
 
-class PreviewShape(s.Serializer):
+class PreviewShape(PoolFields):
     """A preview of a file parsed as a recording."""
 
     format = s.CharField()

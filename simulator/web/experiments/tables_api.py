@@ -21,7 +21,7 @@ from simulator.runs.recordings.proxy_config import ProxyFile, proxy_file
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.shelf import parsed, save_scenario
 from simulator.runs.studies.creation import create_task_study
-from simulator.runs.studies.sources import Source, add_traffic, read_pool, read_source
+from simulator.runs.studies.sources import Source, add_traffic, narrow_source, read_pool, read_source
 from simulator.runs.studies.viewing import find_counterpart, open_study
 from simulator.studies.fix.exports import page as fix_page
 from simulator.studies.fix.exports.patch import write_patch
@@ -85,6 +85,7 @@ def _make_start(kind: Table, summary: str, body: type, shape: type) -> type[Api]
             sent, wanted = whole(request), read_request(StressSource, request)
             again = attempt(request.headers.get(KEY.name, ""), [kind.key, sent], self.who)  # so that a grid's key and body differ
             source, inherited = _find_source(kind, wanted, self.who)
+            source = narrow_source(source, wanted.upstream) if wanted.upstream else source
             source = add_traffic(source, wanted.traffic) if wanted.traffic else source
             choices = inherited | {name: value for name, value in sent.items() if name not in StressSource.model_fields}
             return Response(show_table(kind, create_task_study(kind, source, choices, self.who, again), self.who), status=201)

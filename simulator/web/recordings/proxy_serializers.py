@@ -9,7 +9,7 @@ from simulator.importers.proxies.report import Report
 from simulator.web.api.typed_shapes import shape_of
 
 ProxyReportShape = shape_of(Report)
-UPSTREAM = N_("The upstream, backend or cluster to simulate. Required if the configuration has several.")
+UPSTREAM = N_("The only upstream, backend or cluster to simulate. By default, all that are in use.")
 WARNINGS = N_("Warnings about the log, the proxy configuration and settings that the strategy ignores.")
 _FILES = N_("One file, a zip or tar archive of a folder, or several files in repeated fields.")
 
@@ -58,12 +58,37 @@ class LogSetupFields(s.Serializer):
     upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
 
 
-class ProxyPreviewShape(s.Serializer):
-    """A preview of a proxy configuration. `upstream` and `report` are null until one of several upstreams is chosen."""
+class PoolInUse(s.Serializer):
+    """A pool with the number of its servers, of its routes, and of its requests in the log. `key` is that of its row in a stress test."""
+
+    key = s.CharField()
+    name = s.CharField()
+    servers = s.IntegerField()
+    routes = s.IntegerField()
+    requests = s.IntegerField(allow_null=True)
+
+
+class UnreadPool(s.Serializer):
+    """A pool that is in use, but cannot be simulated."""
+
+    name = s.CharField()
+    cause = s.CharField()
+
+
+class PoolFields(s.Serializer):
+    """The pools of a proxy configuration, most traffic first."""
+
+    pools = PoolInUse(many=True, required=False)
+    unused = s.ListField(child=s.CharField(), required=False)
+    unread = UnreadPool(many=True, required=False)
+
+
+class ProxyPreviewShape(PoolFields):
+    """A preview of a proxy configuration. `report` is that of the first pool. `upstream` is null if none of several was chosen."""
 
     upstreams = s.ListField(child=s.CharField())
     upstream = s.CharField(allow_null=True)
-    report = ProxyReportShape(allow_null=True)
+    report = ProxyReportShape()
 
 
 class ProxyChangesShape(s.Serializer):
