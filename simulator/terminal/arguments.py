@@ -27,7 +27,9 @@ def add_inputs(parser: ArgumentParser) -> None:
         metavar="FILE",
         help="take the load balancer from an NGINX, HAProxy, Envoy, Caddy or Traefik file or folder; - for standard input",
     )
-    group.add_argument("--upstream", metavar="NAME", help="use only this upstream, backend or cluster (default: all for stress and fix, else the busiest)")
+    group.add_argument(
+        "--upstream", metavar="NAME", help="use only this upstream, backend or cluster (default: all for stress and fix, else the busiest)"
+    )
     group.add_argument("--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)")
     group.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
     group.add_argument(

@@ -2,12 +2,13 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from simulator.python_api.fix_results import FixSearch
 from simulator.python_api.stress_results import Stress, list_own_failures
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import counted
-from simulator.studies.fix.verdict.model import SERVERS, Fix, FixResult
+from simulator.studies.fix.verdict.model import SETTINGS, Fix, FixResult
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE
 from simulator.studies.stress.verdict.model import Measure, StressCell, StressResult, StressRow
 from simulator.terminal.fix_report import name_fix, write_diff
@@ -16,15 +17,22 @@ from simulator.terminal.report_page import TONES
 from simulator.terminal.stress_report import STATES, format_legend, write_cells, write_log_lines
 
 MAX_LINES = 25
-MAX_WARNINGS = 8
+FIRST_WARNINGS, MAX_WARNINGS = 1, 8
 POOLS_EXPLAINED, ROUTES_LISTED = 3, 4
 
 
-def fit_warnings(write: Callable[[Sequence[str], int], Page], warnings: Sequence[str], extra_lines: int) -> Page:
-    """The page with as many of the warnings as fit. write(shown, hidden): all of it. extra_lines: those that do not count."""
-    counts = range(min(len(warnings), MAX_WARNINGS), -1, -1)
-    pages = [write(warnings[:count], len(warnings) - count) for count in counts]
-    return next((page for page in pages if len(page) - extra_lines <= MAX_LINES), pages[-1])
+class Room(NamedTuple):
+    """What a page has room for. warnings: how many of the first. has_extras: the details of a cause, and the commands to type next."""
+
+    warnings: int = 0
+    has_extras: bool = False
+
+
+def fit_page(write: Callable[[Room], Page], warnings: int, extra_lines: int) -> Page:
+    """The fullest page that fits. The first warnings matter more than the extras. extra_lines: those that do not count."""
+    counts = range(min(warnings, MAX_WARNINGS), -1, -1)
+    rooms = [*(Room(count, True) for count in counts if count >= min(warnings, FIRST_WARNINGS)), *map(Room, counts)]
+    return next((page for page in map(write, rooms) if len(page) - extra_lines <= MAX_LINES), None) or write(Room())
 
 
 def count_pool_lines(result: StressResult | FixResult) -> int:
@@ -32,7 +40,7 @@ def count_pool_lines(result: StressResult | FixResult) -> int:
     return len(result.rows) + MAX_LINES if result.subject == "pools" else 0
 
 
-def write_brief_stress(page: Page, found: Stress, measure: Measure) -> None:
+def write_brief_stress(page: Page, found: Stress, measure: Measure, room: Room) -> None:
     """Strategies that the proxy lacks are left out."""
     result = found.result
     page.verdict(TONES[found.report.severity], found.report.headline, result.caveat)
@@ -44,17 +52,17 @@ def write_brief_stress(page: Page, found: Stress, measure: Measure) -> None:
         worst[row.key] = (test.title if row.is_own else f"{row.title}, {test.title}", cell)
     for place, cell in [worst[row.key] for row in result.rows if row.key in worst][:POOLS_EXPLAINED]:
         page.item(STATES[cell.state], f"Worst: {place}. {cell.cause}.")
-        page.aside(_format_routes(cell) or cell.detail, indent=2)
+        page.aside(_format_routes(cell) or cell.detail * room.has_extras, indent=2)
     _write_guesses(page, result)
+    _write_warnings(page, found.warnings, room)
 
 
-def write_brief_search(page: Page, found: FixSearch, fix: Fix | None) -> int:
+def write_brief_search(page: Page, found: FixSearch, fix: Fix | None, room: Room) -> int:
     """With one of its fixes. Returns the number of lines in the diff."""
     result = found.result
     page.verdict(TONES[found.report.severity] if found.report else Tone.WARNING, result.headline, result.caveat)
     write_log_lines(page, result.log_lines)
-    hides_servers = result.subject == "pools" and not (fix and fix.key == SERVERS)
-    rows = [row for row in result.rows if not (hides_servers and row.key.endswith(f".{SERVERS}"))]
+    rows = [row for row in result.rows if (room.has_extras and result.subject != "pools") or _belongs_to(row, fix)]
     _write_table(page, found.scenario.document, result, rows, result.measure)
     diff_lines = _write_fix(page, found, fix) if fix else 0
     page.section()
@@ -63,13 +71,20 @@ def write_brief_search(page: Page, found: FixSearch, fix: Fix | None) -> int:
     if fix:
         page.item(Tone.BAD if fix.remaining else Tone.NOTE, " ".join(filter(None, [fix.remaining, *fix.costs[:1]])))
     _write_guesses(page, result)
+    _write_warnings(page, found.warnings, room)
     return diff_lines
 
 
-def write_warnings(page: Page, shown: Sequence[str], hidden: int) -> None:
+def _belongs_to(row: StressRow, fix: Fix | None) -> bool:
+    """Whether it is the user's setup, or shows that fix. With more servers, some pools still change only their settings."""
+    pool, _dot, key = row.key.rpartition(".")
+    return row.is_own or (fix is not None and (key == fix.key or bool(pool and key == SETTINGS)))
+
+
+def _write_warnings(page: Page, warnings: Sequence[str], room: Room) -> None:
     """And where the rest is."""
-    for warning in shown:
-        page.item(Tone.WARNING, warning)
+    page.items(Tone.WARNING, warnings[: room.warnings])
+    hidden = len(warnings[room.warnings :])
     more = f"{counted(hidden, 'more warning')}, all" if hidden else "All"
     page.item(Tone.NOTE, f"{more} causes and assumptions: add -v 2.")
 

@@ -2,7 +2,7 @@
 
 import json
 from argparse import ArgumentParser
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
@@ -191,24 +191,23 @@ exit codes:
 
     def _format_briefly(self, found: "FixSearch", targets: Targets) -> str:
         """With the fix that --fix names, or else the recommended one."""
-        from simulator.terminal.brief_report import count_pool_lines, fit_warnings, write_brief_search, write_warnings
+        from simulator.terminal.brief_report import Room, count_pool_lines, fit_page, write_brief_search
         from simulator.terminal.page import Page
 
         key = self.options["fix"] or found.result.best
         fix = next((fix for fix in found.result.list_choices() if fix.key == key), None)
         commands = list(self._suggest(found, targets))[: 2 if targets.patch else 1] if found.report and fix else []
-        diff_lines = write_brief_search(Page(fit_screen(self.screen)), found, fix)
+        diff_lines = write_brief_search(Page(fit_screen(self.screen)), found, fix, Room())
 
-        def write(warnings: Sequence[str], hidden: int) -> Page:
+        def write(room: Room) -> Page:
             page = Page(fit_screen(self.screen))
-            write_brief_search(page, found, fix)
-            write_warnings(page, warnings, hidden)
+            write_brief_search(page, found, fix, room)
             page.section()
-            for purpose, command in commands:
+            for purpose, command in commands if room.has_extras else ():
                 page.command(purpose, command)
             return page
 
-        return fit_warnings(write, found.warnings, diff_lines + count_pool_lines(found.result)).render()
+        return fit_page(write, len(found.warnings), diff_lines + count_pool_lines(found.result)).render()
 
     def _suggest(self, found: "FixSearch", targets: Targets) -> Iterator[tuple[str, str]]:
         from simulator.terminal.fix_report import has_patch, name_fix

@@ -108,7 +108,7 @@ exit codes:
             )
 
     def _format(self, found: "Stress") -> str:
-        from simulator.terminal.brief_report import count_pool_lines, fit_warnings, write_brief_stress, write_warnings
+        from simulator.terminal.brief_report import Room, count_pool_lines, fit_page, write_brief_stress
         from simulator.terminal.page import Page
         from simulator.terminal.stress_report import write_outcome, write_stress
 
@@ -123,14 +123,13 @@ exit codes:
             write_outcome(page, result)
             return page
 
-        def write_briefly(warnings: Sequence[str], hidden: int) -> Page:
+        def write_briefly(room: Room) -> Page:
             page = Page(fit_screen(self.screen))
-            write_brief_stress(page, found, measure)
-            write_warnings(page, warnings, hidden)
-            return finish(page, commands[: 2 if result.subject == "pools" else 1], "")
+            write_brief_stress(page, found, measure, room)
+            return finish(page, commands[: 2 if result.subject == "pools" else room.has_extras], "")
 
         if is_brief(self.options, result.subject):
-            return fit_warnings(write_briefly, found.warnings, count_pool_lines(result)).render()
+            return fit_page(write_briefly, len(found.warnings), count_pool_lines(result)).render()
         page = Page(fit_screen(self.screen))
         write_stress(page, result, measure)
         return finish(page, commands, "Next").render()
