@@ -44,6 +44,7 @@ class FixSearch(StrictOutcome):
         self.alternative = self.result.alternative
         self.summary = self.result.document()
         self._documents = documents  # the scenario of each fix, by its key
+        self._patches: dict[tuple[str, ProxyConfig | None], bytes] = {}  # for many pools, one takes seconds
 
     @property
     def verdict(self) -> str:
@@ -96,12 +97,18 @@ class FixSearch(StrictOutcome):
 
         proxy_config: the file that the scenario was made from, if it was not loaded with it.
         """
-        from simulator.studies.fix.exports import patch
-
         require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
         if not self.is_confirmed:
             raise DistvizError(f"{STOPPED} There is no patch.")
-        fix, inputs = self.choose(key), self.scenario.inputs
+        fix = self.choose(key)
+        if (fix.key, proxy_config) not in self._patches:
+            self._patches[fix.key, proxy_config] = self._write_patch(fix, proxy_config)
+        return self._patches[fix.key, proxy_config]
+
+    def _write_patch(self, fix: Fix, proxy_config: ProxyConfig | None) -> bytes:
+        from simulator.studies.fix.exports import patch
+
+        inputs = self.scenario.inputs
         if proxy_config:
             inputs = replace(inputs, setup=proxy_config.setup, setup_file=proxy_config.path)
         file = locate_patched(inputs)

@@ -220,6 +220,7 @@ def _elsewhere(mistake: Mistake, prefix: str) -> Mistake:
 
 
 def _check_lanes(field: str, document: ScenarioDocument, lanes: list[Lane] | None) -> None:
+    document = document.model_copy(update={"proxy": None, "pools": None}) if document.proxy else document  # large, and checked already
     for index, lane in enumerate(lanes or ()):
         with_config(document, lane.config, f"{field}.{index}.config")
 

@@ -120,12 +120,13 @@ def test_a_cell_opens_a_run_of_its_own_pool(load):
 )
 def test_one_patch_gives_every_pool_its_own_fix(load, tmp_path, text):
     request = {"tests": ["none", "unreachable"], "seeds": 2, "fault_s": 15, "locks": ["servers"], "options": {"health.path": "/up"}}
+    request["traffic"] = {"rate_per_s": 10, "service_ms": 100, "workers": 4}
     found = distviz.fix(load(text), **request, jobs=1)
     fixed = [pool["config"] for pool in list_pools(found.apply().document)]
     names = [row.title for row in found.result.rows if row.is_own]
     assert fixed == [distviz.fix(load(text, name), **request, jobs=1).apply().document.config for name in names]
     subprocess.run(["patch", "-p1", "--fuzz=0"], input=found.patch(), cwd=tmp_path, check=True)
-    patched = distviz.load_scenario(load((tmp_path / "proxy.conf").read_text()), request["options"])
+    patched = distviz.load_scenario(load((tmp_path / "proxy.conf").read_text()), request["options"], traffic=request["traffic"])
     assert [pool["config"] for pool in list_pools(patched.document)] == fixed
 
 

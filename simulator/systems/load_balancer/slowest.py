@@ -1,6 +1,7 @@
 """How long the slowest requests take at an idle server."""
 
 from collections.abc import Mapping
+from functools import lru_cache
 from statistics import median_low
 from typing import NamedTuple
 
@@ -9,11 +10,13 @@ import numpy as np
 from simulator.engine.chance import key
 from simulator.engine.clock import MS
 from simulator.parts.load import laws
+from simulator.parts.load.options import Delay, Service
 from simulator.parts.load.workload import KIND_ROW
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.workload import drawn
 
 DRAWS, STREAM = 10_000, key(0, "slowest")
+_NO_RECORDING = np.zeros((2, 0), np.int64)
 
 
 class ClassTimes(NamedTuple):
@@ -55,8 +58,20 @@ def list_class_times(config: Config, inputs: Mapping[str, object], quantile: flo
 def _list_demands_ns(config: Config, recorded: np.ndarray) -> np.ndarray:
     if config.service.law == "recorded":
         return np.asarray(recorded[1])
-    law, params = laws.service_law(config.service)
-    return np.array([laws.demand(law, params, recorded, STREAM, draw) for draw in range(DRAWS)])
+    return _draw_demands_ns(config.service)
+
+
+@lru_cache(maxsize=16)
+def _draw_demands_ns(service: Service) -> np.ndarray:
+    """The pools of one configuration mostly have the same distribution."""
+    law, params = laws.service_law(service)
+    return np.array([laws.demand(law, params, _NO_RECORDING, STREAM, draw) for draw in range(DRAWS)])
+
+
+@lru_cache(maxsize=16)
+def _find_trip_ms(server_delay: Delay, quantile: float) -> float:
+    delay = laws.delay_law(server_delay)
+    return float(2 * np.quantile([laws.delay(*delay, STREAM, draw) for draw in range(DRAWS)], quantile) / MS)
 
 
 def _find_speed(config: Config) -> float:
@@ -65,6 +80,5 @@ def _find_speed(config: Config) -> float:
 
 def _find_overhead_ms(config: Config, quantile: float) -> float:
     """A cache miss and the round trip."""
-    miss_ms, delay = config.server_cache.miss_ms if config.server_cache.on else 0, laws.delay_law(config.server_delay)
-    trip_ms = 2 * np.quantile([laws.delay(*delay, STREAM, draw) for draw in range(DRAWS)], quantile) / MS
+    miss_ms, trip_ms = config.server_cache.miss_ms if config.server_cache.on else 0, _find_trip_ms(config.server_delay, quantile)
     return float(miss_ms / _find_speed(config) + trip_ms + 2 * config.zones.cross_ms)

@@ -112,7 +112,8 @@ def plan_strategies(
         details["routes"] = routes
 
     def count_requests(test: PlannedTest, fault_s: float) -> float:
-        cell = parse(dict(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers))))
+        scenario = build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers))
+        cell = parse({**scenario, "proxy": None})  # the record of the file is large, and does not affect a run
         return expected_work(cell, cell.deeds(), inputs)
 
     limits = limits._replace(seeds=min(limits.seeds, ONE_SERVER_SEEDS)) if has_one_server(document) else limits
