@@ -1,4 +1,4 @@
-"""What a scenario keeps of the proxy configuration that it was made from: no secrets, host names or addresses."""
+"""What a scenario keeps of the proxy configuration that it was made from: no secrets, and host names and paths only in `names`."""
 
 from operator import not_
 from typing import Annotated, Literal

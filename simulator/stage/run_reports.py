@@ -9,6 +9,7 @@ from simulator.reports.model import Report
 from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, has_episode, run_report
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.proxy_names import drop_names
 from simulator.scenarios.stored_documents import parse_stored
 from simulator.stage.data import RunData
 from simulator.stage.json_types import RunJson, StageSummary
@@ -22,7 +23,7 @@ def result_of(run: RunData, summary: StageSummary | None) -> Result | None:
     if not (summary and run.summary and "events" in summary):
         return None
     try:
-        document = parse_stored(run.document)
+        document = parse_stored(drop_names(run.document))
     except Mistake:
         return None
     journal = [Action(**action) for action in run.journal]  # type: ignore[arg-type]

@@ -102,6 +102,7 @@ from django.utils.translation import gettext as _
 from simulator.custom_systems import folder
 from simulator.runs import Mistake, access
 from simulator.runs.challenges.secret import hides_bug
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.recordings.storage import formats_of_logs
 from simulator.runs.runs.creation import create_run
@@ -179,7 +180,7 @@ def _started(request: HttpRequest, row: Scenario, who):
     try:
         if seed and not seed.isdecimal() or len(seed) > 20:
             raise Mistake("seed", _("seed must be a non-negative integer."))
-        run = create_run(row.document, who, int(seed) if seed else None, row)
+        run = create_run(copy_document(row, who), who, int(seed) if seed else None, row)
     except Mistake as slip:
         messages.error(request, slip.say(_))
         return redirect("scenario", key=row.key)

@@ -10,6 +10,7 @@ from django.utils.translation import get_language
 
 from simulator.runs import Mistake, access, shelf
 from simulator.runs.privacy import redaction
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.recordings.storage import described, endpoints_of, traffic_of
 from simulator.runs.recordings.uploads import preview_recording
 from simulator.runs.runs.presentation import run_json, segment_payload
@@ -89,7 +90,7 @@ def cards(rows, who) -> list[dict]:
 
 def whole_card(scenario: Scenario, who) -> dict:
     """A CARD with "document": the whole Scenario, every default spelled out; its "warnings", and "proxy": its directive report."""
-    parsed = shelf.parsed(scenario)
+    parsed = shelf.parsed(copy_document(scenario, who))
     document = parsed.document()
     whole = {"document": document, "recording": told.told_reading(traffic_of(document, scenario)), **scenario_notes(parsed)}
     brief = card(scenario, who)

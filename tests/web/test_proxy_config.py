@@ -2,6 +2,7 @@
 
 import json
 import logging
+import re
 from dataclasses import replace
 
 import pytest
@@ -56,7 +57,8 @@ def test_a_configuration_becomes_a_scenario_without_its_secrets(visitor, name):
     assert sum(group["count"] for group in scenario["document"]["config"]["servers"]) == 4
     assert {"used"} <= {row["status"] for row in scenario["proxy"]["directives"]} <= {"used", "approximated", "ignored"}
     assert visitor.get(f"/api/scenarios/{scenario['key']}/").json()["proxy"] == scenario["proxy"]
-    assert SECRET not in database() + json.dumps(scenario) and "10.0.0." not in database()
+    assert SECRET not in database() + json.dumps(scenario)
+    assert "10.0.0." not in re.sub(r"'names': \{.*?\}", "", database())
 
 
 @pytest.mark.parametrize("url", [LOG, "/api/recordings/architecture/"])

@@ -8,8 +8,9 @@ from typing import NamedTuple
 import numpy as np
 
 from simulator.importers.proxies.log_routing import LogRouting, read_endpoint
+from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.setup import ProxySetup
-from simulator.scenarios.proxy_origin import MAX_WORD, ProxyOrigin
+from simulator.scenarios.proxy_origin import ProxyOrigin
 from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.recordings.kinds import RequestKind
 from simulator.scenarios.recordings.recording import Recording
@@ -36,8 +37,8 @@ def drop_routes(log: Recording) -> Recording:
 
 def check_routes(log: Recording, origin: ProxyOrigin | None, setup: ProxySetup) -> Recording:
     """A stored log, with its routes only if the scenario that it was imported with shows that `setup` still has them."""
-    names = [(route.name or setup.upstream)[:MAX_WORD] for route in setup.list_routes()]
-    if origin is None or origin.names is None or (origin.product, origin.names.pool) != (setup.product, setup.upstream[:MAX_WORD]):
+    names = [write_name(route.name or setup.upstream) for route in setup.list_routes()]
+    if origin is None or origin.names is None or (origin.product, origin.names.pool) != (setup.product, write_name(setup.upstream)):
         return drop_routes(log)
     stored = {route.positions[0]: name for route, name in zip(origin.routes, origin.names.routes, strict=False)}
     is_same = all(names[position : position + 1] == [name] for position, name in stored.items()) if stored else len(names) < 2

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from simulator.importers.proxies import routing
 from simulator.importers.proxies.reasons import drop_single_route, finding
+from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.report import condensed
 from simulator.importers.proxies.route_settings import RouteReader, Settings, drop_servers
 from simulator.importers.proxies.routing import Kind
@@ -50,7 +51,8 @@ def read_routes(setup: ProxySetup, groups: Groups, clients: int = 0) -> Simulate
 def record_routes(origin: ProxyOrigin, setup: ProxySetup, routes: SimulatedRoutes) -> ProxyOrigin:
     """`origin` with what a scenario keeps of these routes."""
     report = condensed([*drop_single_route(origin.report), *routes.findings]) if routes.stored else origin.report
-    names = Names(pool=setup.upstream[:MAX_WORD], routes=routes.names)
+    servers = setup.selection.server_names if len(setup.selection.server_names) == origin.servers else []
+    names = Names(pool=write_name(setup.upstream), servers=servers, routes=routes.names)
     return origin.model_copy(update={"report": report, "routes": routes.stored, "names": names})
 
 
@@ -89,7 +91,7 @@ def _index_routes(setup: ProxySetup) -> dict[int, routing.Route]:
 def _name(setup: ProxySetup, routes: Sequence[routing.Route]) -> str:
     """A name is stored, so it has no words that would need translating."""
     more = f" (+{len(routes) - 1})" if routes[1:] else ""
-    return (routes[0].name or setup.upstream)[: MAX_WORD - len(more)] + more
+    return write_name(routes[0].name or setup.upstream, MAX_WORD - len(more)) + more
 
 
 def _store(setup: ProxySetup, group: Sequence[int]) -> StoredRoute:

@@ -5,13 +5,12 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.importers.proxies.products import Configuration
 from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.redaction import ADDRESS
+from simulator.importers.proxies.redaction import ADDRESS, write_name
 from simulator.importers.proxies.role_checks import check_settings, find_role_checks
 from simulator.importers.proxies.routing import Kind, Route
 from simulator.importers.proxies.selection import Selection
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pools import MAX_CAUSE, MAX_POOLS, Skipped
-from simulator.scenarios.proxy_origin import MAX_WORD
 
 
 class Survey(NamedTuple):
@@ -23,8 +22,9 @@ class Survey(NamedTuple):
 
     def list_skipped(self) -> list[Skipped]:
         """As a scenario keeps them."""
-        unread = [Skipped(reason="unread", name=name[:MAX_WORD], cause=str(error)[:MAX_CAUSE]) for name, error in self.unread.items()]
-        return [*unread, *(Skipped(reason="unused", name=name[:MAX_WORD]) for name in self.unused)][:MAX_POOLS]
+        causes = {name: write_name(str(error), MAX_CAUSE) for name, error in self.unread.items()}
+        unread = [Skipped(reason="unread", name=write_name(name), cause=cause) for name, cause in causes.items()]
+        return [*unread, *(Skipped(reason="unused", name=write_name(name)) for name in self.unused)][:MAX_POOLS]
 
 
 def survey_pools(configuration: Configuration) -> Survey:

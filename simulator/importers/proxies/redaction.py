@@ -1,8 +1,10 @@
-"""Decides which of a file's words may be stored. Only keywords, numbers and plain identifiers pass."""
+"""Decides which of a file's words may be stored. Only keywords, numbers and plain identifiers pass, apart from the owner's names."""
 
 import re
 from collections.abc import Collection, Iterable
 from pathlib import PurePosixPath
+
+from simulator.scenarios.proxy_origin import MAX_WORD
 
 ADDRESS, NAME, OMITTED, UNREADABLE = "<address>", "<name>", "…", "?"
 
@@ -10,6 +12,15 @@ _NUMBER = re.compile(r"-?(?:[0-9]{1,12}(?:ms|us|[smhdwMy]) ?){0,3}[0-9]{1,12}(?:
 _IDENTIFIER = re.compile(r"[A-Za-z_][A-Za-z0-9_-]{0,39}")
 _KEYWORD = re.compile(r"[a-z][a-z_-]{0,38}[a-z0-9]")
 _ENCODED_ADDRESS = re.compile(r"\d[_-]\d+[_-]\d+[_-]\d|[_-](?:com|net|org|io|local|internal)(?:[_-]|$)", re.I)
+_USER_INFO = re.compile(r"(?<=://)[^\s/]*@|(?<![^\s,])[^\s/:@]*:[^\s/]*@")
+_LONGEST_CREDENTIAL = 2000
+_QUERY_VALUE = re.compile(r"(?<=[\w\]]=)\S+")
+
+
+def write_name(text: str, most: int = MAX_WORD) -> str:
+    """A pool, server or route as its owner sees it: without `user:password@`, the values of a query, and control characters."""
+    plain = _QUERY_VALUE.sub(OMITTED, _USER_INFO.sub("", text[: most + _LONGEST_CREDENTIAL]))
+    return "".join(character if character.isprintable() else UNREADABLE for character in plain[:most]) or UNREADABLE
 
 
 def number(word: str) -> str:

@@ -1,6 +1,7 @@
 """The part of a configuration that concerns one upstream, and how that upstream is chosen."""
 
 import ipaddress
+import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
@@ -8,6 +9,7 @@ from typing import Literal, NamedTuple
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies.joined_files import Places
+from simulator.importers.proxies.redaction import write_name
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, Scope
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST
@@ -16,6 +18,7 @@ Words = Sequence[str]
 DataPath = tuple[str | int, ...]
 """The keys and indices that lead to a value: its file, its YAML document, and on within that."""
 _NAMES_LISTED = 30
+_URL = re.compile(r"^[a-z0-9]+://(?:.*@)?([^/?]+).*", re.I | re.S)
 
 
 class Layout(NamedTuple):
@@ -48,7 +51,7 @@ class Selection:
     """The directives that apply to an upstream, outer blocks first, and the findings about what was left out.
 
     originals: one for each directive. addresses: one for each server, as written. logged_as: the same, as the access log has them.
-    log_formats: the format strings of the whole file.
+    server_names: the same, as a scenario keeps them for its owner. log_formats: the format strings of the whole file.
     host: the Host header of the requests, if the file names one. is_https: whether the file shows that clients use HTTPS.
     places: lines count through the joined files of a folder, until this finds their own.
     routes: the own directives of each route to these servers, by position; empty if the product's routes have none.
@@ -62,6 +65,7 @@ class Selection:
     findings: list[Finding] = field(default_factory=list)
     addresses: list[str] = field(default_factory=list)
     logged_as: list[str] = field(default_factory=list)
+    server_names: list[str] = field(default_factory=list)
     log_formats: list[str] = field(default_factory=list)
     host: str = ""
     is_https: bool = False
@@ -82,11 +86,12 @@ class Selection:
         self.directives.append(Directive(scope=scope, words=list(words), file=place[0], line=place[1]))
         self.originals.append(original)
 
-    def add_server(self, address: str, logged_as: str) -> None:
-        """Count a server."""
+    def add_server(self, address: str, logged_as: str, name: str = "") -> None:
+        """Count a server. Unless it has a name, its address is that."""
         check_server_count(len(self.addresses) + 1)
         self.addresses.append(address)
         self.logged_as.append(logged_as)
+        self.server_names.append(write_name(name or _URL.sub(r"\1", address)))
 
 
 def check_server_count(count: int) -> None:

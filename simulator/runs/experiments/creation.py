@@ -9,6 +9,7 @@ from simulator.judges.objective import Objective
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who
 from simulator.runs.experiments import speed
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.studies.experiment.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
@@ -94,7 +95,7 @@ def proposed_experiment(document: dict, who: Who) -> dict:
 def run_cell(cell: ExperimentCell, who: Who, seed: int | None = None) -> tuple[Run, int | None]:
     """(a Run of a Cell's Config and `seed`, its worst one by default, when that one was worst; None where that is not known)."""
     experiment = cell.experiment
-    document = experiments.cell_document(parse(experiment.document), experiment.plan, tuple(cell.at), cell.servers)
+    document = experiments.cell_document(parse(copy_document(experiment, who)), experiment.plan, tuple(cell.at), cell.servers)
     worst = cell.facts["worst"] if cell.facts else None
     if seed is None:
         seed = worst["seed"] if worst else experiment.plan["first_seed"]

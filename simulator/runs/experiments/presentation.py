@@ -6,6 +6,7 @@ from uuid import UUID
 from django.utils import timezone
 
 from simulator.runs.access import Who, can_change
+from simulator.scenarios.proxy_names import drop_names
 from simulator.studies.experiment.exports.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.studies.stores.opening import name_task_study
@@ -50,7 +51,7 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     if not row.has_configurations:  # its own route has its result
         return experiment_entry(row, who) | {"cells": [], "answer": None, "assumptions": [], "recording": None, "changes": [],
                                              "calibration": calibration_of(row.document), "warnings": import_warnings(row.document)}
-    document = parse(row.document)
+    document = parse(drop_names(row.document))
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
     answer, reading = answer_json(row, document), told_reading(traffic_of(row.document, row))
     warnings = _warnings.do(row.pk, partial(grid_warnings, document, row.plan))

@@ -15,6 +15,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Scenario
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.runs.creation import branch_comparison, create_comparison
 from simulator.runs.runs.playback import Playback, PlaybackLane
 from simulator.scenarios.document import Lane, ScenarioDocument, parse, with_config
@@ -54,7 +55,7 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
     if scenario is None:
         raise Mistake("scenario", N_("Scenario not found."), status=404)
     lanes = [{"title": title, "config": config} for title, config in _lanes_of(parse(scenario.document))]
-    comparison = create_comparison(scenario.document, lanes, who, scenario)
+    comparison = create_comparison(copy_document(scenario, who), lanes, who, scenario)
     return branch_comparison(comparison, at_ns, {"kind": "crash", "target": server}, who) if server else comparison
 
 

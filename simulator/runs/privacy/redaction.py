@@ -1,7 +1,7 @@
 """Redaction of objects that a viewer may see only in part.
 
-It hides the name and endpoints of a private recording, every hash that could confirm a guess of them or of a server's address, and the bug
-that a challenge grades. Every JSON representation of an object passes through this module.
+It hides the name and endpoints of a private recording, every hash that could confirm a guess of them or of a server's address, the names
+in a proxy's configuration, and the bug that a challenge grades. Every JSON representation of an object passes through this module.
 Sharing an object based on a private recording also needs a confirmation (confirmations.py).
 """
 
@@ -20,7 +20,9 @@ from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.models import Run, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import named_endpoints, recording_keys, recordings_of, server_hashes
+from simulator.runs.privacy.proxy_names import hides_names
 from simulator.runs.program_runs.storage import is_recorded
+from simulator.scenarios.proxy_names import drop_names
 
 Value = TypeVar("Value")
 
@@ -46,6 +48,7 @@ class Hidden:
     bug: bool = False
     recordings: tuple[str, ...] = ()
     server_hashes: tuple[str, ...] = ()
+    proxy_names: bool = False
 
     @property
     def has_log(self) -> bool:
@@ -97,39 +100,41 @@ def hidden_from(item: Owned, who: Who) -> Hidden:
     if who.role == "staff":
         return Hidden()
     orphaned = _is_orphaned(item, who)
-    names = _replay_names(item) if orphaned else _hidden_names(item, who)
-    is_importer = any(map(who.made, rows)) or not (rows or orphaned)
+    names = _hidden_names(item, who) | (_replay_names(item) if orphaned else set())
+    is_importer = not orphaned and {row.key for row in rows} == {row.key for row in rows if who.made(row)}
     hashes = () if is_importer else tuple(server_hashes(item))  # sharing a log does not share its addresses
     if not orphaned and all(can_see(who, row) for row in rows):
-        return Hidden(bug=bug, server_hashes=hashes)
+        return Hidden(bug=bug, server_hashes=hashes, proxy_names=hides_names(item, who))
     known = {endpoint["name"] for row in rows if can_see(who, row) for endpoint in row.listed or ()}
     endpoints = (name for name in named_endpoints(item) if name not in known and not ALIAS.fullmatch(name))
     recordings = [key for key in recording_keys(item) if not any(row.key == key and can_see(who, row) for row in rows)]
-    return Hidden(tuple(names), tuple(endpoints), bug, tuple(recordings), hashes)
+    longest_first = sorted(names, key=lambda name: (-len(name), name))
+    return Hidden(tuple(longest_first), tuple(endpoints), bug, tuple(recordings), hashes, hides_names(item, who))
 
 
-def _hidden_names(item: Owned, who: Who) -> list[str]:
-    """Other users' names for the private recordings that `item` replays, longest first.
+def _hidden_names(item: Owned, who: Who) -> set[str]:
+    """Other users' names for the private recordings that `item` replays.
 
     A user with the same requests can branch another user's run, but does not learn its recording's name.
     """
     named = [row for row in recordings_of(item) if row.visibility == Visibility.PRIVATE]
     own = {row.name for row in named if who.made(row)}
-    names = {part for row in named if row.name not in own for part in (row.name, row.name[:IN_TITLES]) if part}
-    return sorted(names, key=lambda name: (-len(name), name))
+    return {part for row in named if row.name not in own for part in (row.name, row.name[:IN_TITLES]) if part}
 
 
 def _is_orphaned(item: Owned, who: Who) -> bool:
-    """Whether `item` belongs to another user and its recording was deleted. Deletion must not reveal private data."""
+    """Whether `item` belongs to another user and one of its recordings was deleted. Deletion must not reveal private data."""
     if isinstance(item, Run) and is_recorded(item):  # a program's recording is part of its run, and no log
         return False
-    return not (recordings_of(item) or who.made(item) or getattr(item, "builtin", False)) and bool(recording_keys(item))
+    if who.made(item) or getattr(item, "builtin", False):
+        return False
+    return not {row.key for row in recordings_of(item)}.issuperset(recording_keys(item))
 
 
-def _replay_names(item: Owned) -> list[str]:
-    title = item.document.get("title", "")
-    found = REPLAY_TITLE.match(title if isinstance(title, str) else title.get("en", ""))
-    return [found[1]] if found else []
+def _replay_names(item: Owned) -> set[str]:
+    titles = (pool.get("title") for pool in (item.document, *item.document.get("pools", {}).get("others", ())))
+    in_english = (title.get("en") if isinstance(title, dict) else title for title in titles)
+    return {found[1] for title in in_english if (found := REPLAY_TITLE.match(str(title)))}
 
 
 def _is_scenario_summary(name: str, value: object) -> bool:
@@ -140,6 +145,8 @@ def _is_scenario_summary(name: str, value: object) -> bool:
 def _redacted(value: object, hidden: Hidden, text: bool, key: str = "") -> object:
     """Redact recursively. `text`: whether `value` is, or is inside, user-written text. `key`: the nearest enclosing key."""
     if isinstance(value, dict):
+        if hidden.proxy_names:
+            value = drop_names(value)
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
         return {

@@ -17,13 +17,14 @@ from simulator.runs.models import Comparison, Run
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.runs.creation import check_room, inherited_visibility
 from simulator.runs.runs.sharing import loans
+from simulator.scenarios.proxy_names import has_names
 
 Row = TypeVar("Row", Run, Comparison)
 
 
 def can_be_copied(run: Run) -> bool:
     """Whether the new branch `run` follows one that no worker has begun, and is the same for every user with the same budget."""
-    is_personal = recording_keys(run) or secret_of(run.parent)
+    is_personal = recording_keys(run) or secret_of(run.parent) or has_names(run.parent.document)
     return run.follows is not None and run.follows.started is None and not is_personal
 
 

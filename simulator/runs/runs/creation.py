@@ -12,6 +12,7 @@ from simulator.engine.simulation import plan
 from simulator.engine.words import N_
 from simulator.routes.runs import MAX_LANES, check_journal_length, check_lane_number
 from simulator.runs import Mistake, Phrase, plain_sql
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, can_see, needs_change, needs_create
 from simulator.runs.scheduling.admission import check_duration, needs_to_fit
@@ -76,7 +77,7 @@ def compute_anew(run: Run, who: Who) -> Run:
     older = came_from(run.engine_version, run.digest or None, run.summary, run.document["config"], today=engine_of(run.document))
     if program_storage.is_recorded(run):
         return create_replay(parse(run.document), *program_storage.stored(run).values(), who, older)
-    return create_run(run.document, who, run.seed, run.scenario, run.journal, older=older)
+    return create_run(copy_document(run, who), who, run.seed, run.scenario, run.journal, older=older)
 
 
 def create_again(document: ScenarioDocument, who: Who, seed: int, **fields) -> Run:
@@ -138,7 +139,7 @@ def branch_comparison(comparison: Comparison, at_ns: int, action: dict, who: Who
 def branch_lanes(comparison: Comparison, lanes: Sequence[Run], at_ns: int, action: dict, who: Who) -> tuple[Comparison, list[Run]]:
     """`branch_comparison` for a caller that has loaded the `lanes`, in order, and needs the new ones."""
     needs_create(who)
-    made = Comparison(title=comparison.title, document=comparison.document, scenario_id=comparison.scenario_id, parent=comparison,
+    made = Comparison(title=comparison.title, document=copy_document(comparison, who), scenario_id=comparison.scenario_id, parent=comparison,
                       branch_at_ns=at_ns, visibility=inherited_visibility(comparison, who), **who.marks())
     branches = [_branch(lane, at_ns, action, who, comparison=made) for lane in lanes]
     _begin_all(branches, who, made)
@@ -178,7 +179,7 @@ def _changed_lane(lanes: Sequence[Run], change: LaneChange, number: int, compari
 def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Comparison | None = None) -> Run:
     if not can_see(who, parent):
         raise Mistake("run", N_("Run not found."), status=404)
-    document = parse_stored(parent.document)
+    document = parse_stored(copy_document(parent, who))
     refuse_program(document)
     raw = checked(ScheduledAction, {**action, "at_ns": at_ns}, "action").model_dump()
     others = [*parent.document["actions"], *parent.journal]

@@ -21,6 +21,7 @@ from simulator.engine.action import Action
 from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.runs import Phrase
+from simulator.scenarios.proxy_names import drop_names
 from simulator.stage import codec
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
@@ -182,7 +183,7 @@ def _judged(older: dict | None, playing: play.Playing) -> dict | None:
 def prepare(run: Run) -> play.Playing:
     """An execution of `run` from its beginning, set up."""
     check_loadable(run.document)
-    document = parse_stored(run.document)
+    document = parse_stored(drop_names(run.document))
     inputs = program_storage.stored(run) if document.facts.replays_program else inputs_of(document, run)
     playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs)
     if run.engine_version != engine_of(run.document) or (run.older and run.older["digest"]):
@@ -192,7 +193,7 @@ def prepare(run: Run) -> play.Playing:
 
 def _inputs(run: Run, recordings: Mapping | None = None) -> Inputs:
     """Without `recordings`, the advice has no prediction, and needs no further simulation."""
-    return Inputs(parse_stored(run.document), recordings or {}, [Action(**action) for action in run.journal], run.seed)
+    return Inputs(parse_stored(drop_names(run.document)), recordings or {}, [Action(**action) for action in run.journal], run.seed)
 
 
 def _predicted(run: Run, playing: play.Playing) -> dict:
@@ -217,7 +218,7 @@ def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict
         if time.monotonic() > until:
             raise Limit(State.DONE, _time_is_up())
 
-    document = parse_stored(run.document)
+    document = parse_stored(drop_names(run.document))
     try:
         found = measure_effect(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document, run), lived)
     except Limit:

@@ -16,6 +16,7 @@ from simulator.runs.studies.admission import Fields, admit, allow_events, check_
 from simulator.runs.studies.sources import Source
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.program_replay import refuse_program
+from simulator.scenarios.proxy_names import hide_names
 from simulator.studies.api_requests import load_requested_study
 from simulator.studies.experiment.study import ExperimentStudy
 from simulator.studies.hunt.study import HuntStudy
@@ -43,7 +44,7 @@ def create_task_study(kind: type[AnyTaskStudy], source: Source, request: Request
 
     def plan() -> Fields:
         document = parse(dict(source.document))
-        own, requests = web_jobs.call(_plan, kind, document, request, who, small=not has_large_inputs(document))
+        own, requests = web_jobs.call(_plan, kind, hide_names(document), request, who, small=not has_large_inputs(document))
         stored = {**NO_GRID, **own, "kind": kind.key, "origin": source.origin}
         return {"document": document.document(), "plan": stored, "budget_events": allow_events(requests), "scenario": source.scenario}
 

@@ -18,6 +18,7 @@ from simulator.runs.studies.sources import Source
 from simulator.runs.studies.viewing import open_study
 from simulator.scenarios.document import parse
 from simulator.scenarios.program_replay import refuse_program
+from simulator.scenarios.proxy_names import drop_names
 from simulator.stage.lane_titles import lane_title
 from simulator.stage.run_json import CHANGE
 from simulator.studies.repeats.request import Advice, CopiedSummary, Lane, RepeatsRequest
@@ -57,7 +58,7 @@ def _copy(run: Run, who: Who) -> Lane:
     summary = cast(CopiedSummary, {name: value for name, value in seen.summary.items() if name not in UNUSED})
     if advice := _select_withheld(seen.summary.get(ADVICE, {})):
         summary["advice"] = advice
-    lane = Lane(title=redact(run.lane_title, run, who), document=seen.document, journal=run.journal, summary=summary)
+    lane = Lane(title=redact(run.lane_title, run, who), document=drop_names(seen.document), journal=run.journal, summary=summary)
     with override(ENGLISH):  # the headlines of the seeds quote it
         return {**lane, "title": _translate_title(lane)}
 

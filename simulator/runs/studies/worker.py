@@ -34,6 +34,7 @@ from simulator.runs.studies import chunks, stages
 from simulator.runs.studies.stores.opening import AnyStore, StoredInputs, build_study, open_store
 from simulator.runs.studies.stores.store import Finished
 from simulator.scenarios.document import parse
+from simulator.scenarios.proxy_names import drop_names
 from simulator.studies.registry import AnyStudy
 from simulator.studies.single_flight import SingleFlight
 from simulator.studies.study import Beat
@@ -64,7 +65,7 @@ def take_step(model: type[StudyRow], key: UUID, generation: int) -> None:
 
 def open_for_work(row: StudyRow) -> AnyStore:
     """The store of a row, with a study that has its inputs."""
-    study = _studies.do((row.pk, row.engine_version), lambda: build_study(row, parse(row.document)))
+    study = _studies.do((row.pk, row.engine_version), lambda: build_study(row, parse(drop_names(row.document))))
     study.inputs = StoredInputs(row)  # a recording may have been deleted since the last step
     return open_store(row, study)
 

@@ -11,6 +11,7 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.content import Part, ScheduledAction
 from simulator.scenarios.document import MAX_ACTIONS, MAX_SEED, ScenarioDocument
+from simulator.scenarios.proxy_names import drop_names
 from simulator.scenarios.proxy_origin import ProductKey
 
 MAX_TESTS, MAX_SEEDS = 20, 100
@@ -71,7 +72,7 @@ def select_shared(raw: Mapping[str, object]) -> dict[str, object]:
 
 def hash_conditions(document: ScenarioDocument, raw: Mapping[str, object]) -> str:
     """Equal for a stress test and a search with the same scenario, tests, SLO and seeds, even after one was renamed."""
-    scenario = {name: value for name, value in document.document().items() if name != "title"}
+    scenario = {name: value for name, value in drop_names(document.document()).items() if name != "title"}
     choices = read_request(select_shared(raw)).model_dump(mode="json", include=set(SHARED))
     return sha256(json.dumps([scenario, choices], sort_keys=True).encode()).hexdigest()
 

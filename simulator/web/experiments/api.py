@@ -7,6 +7,7 @@ from rest_framework.response import Response
 
 from simulator.runs import Mistake, access, shelf
 from simulator.runs.experiments.creation import create_experiment
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.deduplication.idempotency import attempt
@@ -41,7 +42,7 @@ class Experiments(Api):
         wanted = checked(experiment_shapes.NewExperiment, request)
         key, document = wanted.pop("scenario", None), wanted.pop("document", None)
         scenario = lookup.scenario(key, self.who) if key is not None else None
-        made = create_experiment(scenario.document if scenario else document, self.who, wanted, scenario, attempt=again)
+        made = create_experiment(copy_document(scenario, self.who) if scenario else document, self.who, wanted, scenario, attempt=again)
         return Response(experiment_presentation.experiment(made, self.who), status=201)
 
 

@@ -12,6 +12,7 @@ from rest_framework.response import Response
 from simulator.exports.tables import as_csv
 from simulator.runs.access import Who
 from simulator.runs.models import Experiment
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.studies.creation import create_task_study
@@ -68,7 +69,7 @@ class Questions(Api):
         if "like" in wanted:
             document = redacted_document(lookup.task_study(QuestionStudy, wanted["like"], self.who), self.who)
         else:
-            document = scenario.document if scenario else wanted["document"]
+            document = copy_document(scenario, self.who) if scenario else wanted["document"]
         asked = {"key": wanted["question"], "component": wanted.get("component") or "", "mitigation": wanted.get("mitigation") or ""}
         made = create_task_study(QuestionStudy, Source(document, scenario), asked, self.who)
         return Response(shown_question(made, self.who), status=201)

@@ -6,6 +6,7 @@ from rest_framework.response import Response
 
 from simulator.runs import access, shelf
 from simulator.runs.hunts.creation import create_hunt
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Hunt
@@ -31,7 +32,7 @@ class Hunts(Api):
     def post(self, request):
         wanted = checked(hunt_shapes.NewHunt, request)
         scenario = lookup.scenario(wanted["scenario"], self.who) if "scenario" in wanted else None
-        document = scenario.document if scenario else wanted["document"]
+        document = copy_document(scenario, self.who) if scenario else wanted["document"]
         made = create_hunt(document, self.who, wanted["seeds"], wanted["first_seed"], wanted.get("config"), scenario,
                                    model=wanted["model"])
         return Response(hunt_presentation.hunt(made, self.who), status=201)

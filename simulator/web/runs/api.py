@@ -11,6 +11,7 @@ from simulator.routes.runs import Branching, NewRun
 from simulator.runs import Mistake, access, shelf
 from simulator.runs.challenges import guarded
 from simulator.runs.owners.retention import set_kept
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs import creation
 from simulator.runs.runs.explanation import explained
@@ -45,7 +46,7 @@ class Runs(Api):
     def post(self, request):
         wanted = read_request(NewRun, request)
         scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
-        document = (scenario.document if scenario else wanted.document) | wanted.pick_overrides("objective")
+        document = (copy_document(scenario, self.who) if scenario else wanted.document) | wanted.pick_overrides("objective")
         journal = [action.model_dump() for action in wanted.journal or ()]
         made = creation.create_run(document, self.who, wanted.seed, scenario, journal)
         return Response(shown.run(made, self.who), status=201)

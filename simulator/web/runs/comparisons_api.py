@@ -8,6 +8,7 @@ from rest_framework.response import Response
 
 from simulator.routes import runs as declared
 from simulator.runs import access, shelf
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.runs.creation import branch_comparison, change_lanes, create_comparison
 from simulator.runs.models import Comparison
 from simulator.web import lookup, shown
@@ -32,7 +33,7 @@ class Comparisons(Api):
     def post(self, request):
         wanted = read_request(declared.NewComparison, request)
         scenario = lookup.scenario(wanted.scenario, self.who) if wanted.scenario else None
-        document = (scenario.document if scenario else wanted.document) | wanted.pick_overrides("seed", "objective")
+        document = (copy_document(scenario, self.who) if scenario else wanted.document) | wanted.pick_overrides("seed", "objective")
         made = create_comparison(document, [lane.model_dump() for lane in wanted.lanes], self.who, scenario)
         return Response(shown.comparison(made, self.who), status=201)
 

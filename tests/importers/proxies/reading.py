@@ -8,6 +8,7 @@ from unittest.mock import patch
 import yaml
 
 from simulator.importers import proxies
+from simulator.scenarios import proxy_names
 from simulator.scenarios.document import parse
 
 SAMPLES = {
@@ -36,7 +37,7 @@ def import_without_cookie(text, base=None):
 
 def drop_names(document):
     """The document as others than its owner may see it."""
-    return document.document() | {"proxy": document.proxy.model_dump(mode="json", exclude={"names"})}
+    return proxy_names.drop_names(document.document())
 
 
 def option(document, path):

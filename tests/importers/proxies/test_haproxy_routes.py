@@ -38,7 +38,7 @@ def test_routes_are_named_and_classified_by_their_conditions():
         ("api", 1, "api.example.com", Kind.CATCH_ALL),
         ("api", 2, "POST /export", Kind.SPECIFIC),
         ("other", 0, "/healthz", Kind.SIDE),
-        ("other", 1, "{ hdr(x-beta) -m found }", Kind.SPECIFIC),
+        ("other", 1, "{ hdr(x-beta) … }", Kind.SPECIFIC),
         ("web", 0, "/", Kind.CATCH_ALL),
     ]
 

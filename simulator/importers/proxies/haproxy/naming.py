@@ -9,13 +9,16 @@ from simulator.importers.proxies.routing import Kind
 
 _HOST = re.compile(r"(?:req\.f?)?hdr\(host\b|ssl_fc_sni|req[._]ssl_sni", re.I)
 _PATH = re.compile(r"(?:path|pathq|url|base|baseq)(?:,|$)")
+_WITH_QUERY = re.compile(r"pathq|url|baseq")
+_FROM_START = ("beg", "str", "dir")
+_FETCH = re.compile(r"[\w.]*(?:hdr|cook|param|urlp)\w*\([\w-]+\)|[\w.]*")
 _NAMED_AT_MOST = 3
 
 
 def name_route(alternatives: Sequence[Sequence[Requirement]], written: Sequence[str]) -> str:
-    """Such as `api.example.com/v1`. A condition that needs no host or path is given as it is written."""
+    """Such as `api.example.com/v1`. A condition that needs no host or path is given as written, without its patterns."""
     names = list(dict.fromkeys(map(_name_alternative, alternatives)))
-    return _join(names) if names and all(names) else " ".join(written[written[:1] == ["if"] :])[:200] or "/"
+    return _join(names) if names and all(names) else _drop_patterns(written[written[:1] == ["if"] :]) or "/"
 
 
 def classify(alternatives: Sequence[Sequence[Requirement]]) -> Kind:
@@ -23,7 +26,23 @@ def classify(alternatives: Sequence[Sequence[Requirement]]) -> Kind:
     return min(map(_classify_alternative, alternatives), default=Kind.CATCH_ALL)
 
 
+def _drop_patterns(written: Sequence[str]) -> str:
+    """Of an ACL in braces only its fetch stays, because the value of a header, cookie or parameter may be a credential."""
+    kept: list[str] = []
+    is_inside = False
+    for word in written:
+        if kept and kept[-1] in ("{", "!{"):
+            kept += [_FETCH.findall(word)[0], "…"]
+            is_inside = True
+        elif word == "}" or not is_inside:
+            kept.append(word)
+            is_inside = False
+    return " ".join(kept)
+
+
 def _name_alternative(required: Sequence[Requirement]) -> str:
+    """A pattern that can match anywhere in a query may be a credential."""
+    required = [each for each in required if each.method in _FROM_START or not _WITH_QUERY.match(each.expression)]
     host, path, method = (
         _join([value for each in required if is_wanted(each.expression) for value in each.values[: _NAMED_AT_MOST + 1]])
         for is_wanted in (_HOST.match, _PATH.match, "method".__eq__)

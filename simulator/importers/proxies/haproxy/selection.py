@@ -228,7 +228,7 @@ def _count_servers(selection: Selection, backend: Section) -> None:
             check_server_count(len(numbers))
             names = [f"{line.words[1]}{number}" for number in numbers]
         for name in names:
-            selection.add_server(line.words[length - 1], f"{backend.name}/{name}")
+            selection.add_server(line.words[length - 1], f"{backend.name}/{name}", name)
         if may_hide_servers(_find_host(line.words[length - 1])):
             selection.findings.append(finding(f"server {ADDRESS}", "host_name", "", line.number))
 

@@ -14,6 +14,7 @@ from simulator.runs.studies.stores.hunts import HuntStore
 from simulator.runs.studies.stores.store import Store
 from simulator.runs.studies.stores.tasks import TaskStore
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.proxy_names import drop_names
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.experiment.study import ExperimentStudy
 from simulator.studies.hunt.plan import Plan as HuntPlan
@@ -45,7 +46,7 @@ class StoredInputs(Mapping[str, Recording]):
 
 def open_store(row: StudyRow, study: AnyStudy | None = None) -> AnyStore:
     """study: that of the row, if the caller has it already."""
-    study = study or build_study(row, parse(row.document))
+    study = study or build_study(row, parse(drop_names(row.document)))
     if isinstance(study, HuntStudy):
         return HuntStore(cast(Hunt, row), study)
     return (CellStore if isinstance(study, ExperimentStudy) else TaskStore)(cast(Experiment, row), study)
