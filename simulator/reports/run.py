@@ -20,6 +20,7 @@ from simulator.reports.repeated_charts import without_repeated_charts
 from simulator.reports.replayed_log import logged_failures, with_log_verdict, with_logged_failures
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, capitalised, clauses, counted, invariant_name, joined, quoted, sentence
+from simulator.reports.server_names import rename_servers
 from simulator.reports.service_facts import MIN_UNSETTLED, service_facts
 from simulator.reports.system_facts import system_facts
 from simulator.reports.tables import invariants, run_tables
@@ -56,7 +57,7 @@ def run_report(result: Result) -> Report:
         f"{_outcome(result, facts)} {'holds' if facts[0].severity is Severity.OK else 'fails'}",
         marks=assumptions.marks(faults),
     )
-    return with_log_verdict(report, [result], claims)
+    return rename_servers(with_log_verdict(report, [result], claims), result.document)
 
 
 def facts_of(result: Result) -> list[Fact]:

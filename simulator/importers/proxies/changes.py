@@ -282,7 +282,7 @@ def _reminders(plan: Plan, goal: Goal, has_file: bool) -> list[Phrase]:
         notes.append(
             Phrase(
                 N_(
-                    "Addresses and server names are not stored, so 192.0.2.x stands for them. Use your own, and keep any other "
+                    "192.0.2.x stands for your servers. Use your own addresses and server names, and keep any other "
                     "parameters that your lines have."
                 )
             )

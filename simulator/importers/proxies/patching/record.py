@@ -69,7 +69,7 @@ def record_patch(document: ScenarioDocument, config: Mapping[str, object]) -> Pr
         guesses=origin.guesses,
         directives=directives,
         routes=[*origin.routes[:1], *(_record_route(origin.product, route, plan) for route in origin.routes[1:])],
-        names=origin.names,
+        names=origin.names and origin.names.model_copy(update={"servers": origin.names.servers[: len(after.servers)]}),
         report=_update_report(origin.report, before, after),
         options={name: value for name, value in wanted.model_dump(mode="json").items() if name not in TRAFFIC},
     )

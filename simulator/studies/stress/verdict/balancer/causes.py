@@ -8,6 +8,7 @@ from simulator.parts.outcomes import DECLARED
 from simulator.reports.sentences import joined
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.server_names import name_server
 from simulator.studies.stress.balancer.faults import DEPLOY, SPIKE, is_restart, list_deployed
 from simulator.studies.stress.balancer.server_fault import ServerFault
 from simulator.studies.stress.suite import NO_FAULT, PlannedTest
@@ -195,7 +196,7 @@ def _locate_lateness(grid: Grid, cell: Judged) -> Phrase:
     if 2 * late["in_service"] > late["total"]:
         return Phrase(N_("most late requests are late in service, not in a queue"))
     if servers > 2 and 2 * late["worst"] > late["total"]:
-        return Phrase(N_("most late requests wait for {server}"), server=f"server-{late['worst_server']}")
+        return Phrase(N_("most late requests wait for {server}"), server=name_server(grid.document, late["worst_server"]))
     return Phrase(
         N_("requests queue at busy servers") if max(cell.result["series"]["queued"]) >= 1 else N_("requests are late without queueing")
     )

@@ -8,6 +8,7 @@ from simulator.engine.words import N_
 from simulator.reports.sentences import listed
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.server_names import name_server
 from simulator.studies.stress.balancer.cells import CellResult
 from simulator.studies.stress.balancer.pilots import FULL_LOAD
 from simulator.studies.stress.balancer.server_fault import measure_remaining
@@ -88,10 +89,10 @@ def measure_retry_factor(result: CellResult) -> float:
 def name_victims(grid: Grid, test: int) -> str:
     """The servers that a test hits; empty if it singles out none."""
     fault = grid.find_fault(test)
-    return _name_servers(fault.servers) if fault else ""
+    return _name_servers(grid, fault.servers) if fault else ""
 
 
-def _name_servers(servers: Sequence[int]) -> str:
+def _name_servers(grid: Grid, servers: Sequence[int]) -> str:
     if len(servers) > MAX_NAMED:
         return Phrase(N_("{count} servers"), count=number(len(servers)))
-    return listed(f"server-{server}" for server in servers)
+    return listed(name_server(grid.document, server) for server in servers)

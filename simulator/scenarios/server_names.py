@@ -1,0 +1,56 @@
+"""Finds the user's name for each simulated server, also after the scenario's servers were changed."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import cast
+
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.proxy_origin import ProxyOrigin
+
+Group = Mapping[str, object]
+
+_LOG_ADDRESSES = ("nginx", "envoy")
+"""Their logs have the address that a host name resolved to."""
+
+
+def name_server(document: ScenarioDocument, index: int) -> str:
+    """The user's name for it, or else the target that actions have for it."""
+    return name_servers(document).get(index, f"server-{index}")
+
+
+def name_servers(document: ScenarioDocument) -> dict[int, str]:
+    """By index. A new server has no name, nor has one that could be any of several in the file."""
+    origin = document.proxy
+    if origin is None or origin.names is None or document.system != "load_balancer":
+        return {}
+    in_file, simulated = _read_groups(origin.options), _read_groups(document.config)
+    if document.recordings() and _is_pairing_guessed(origin, in_file):
+        return {}
+    names = origin.names.servers
+    return {index: names[place] for place, index in _pair(in_file, simulated) if place < len(names)}
+
+
+def _read_groups(options: Mapping[str, object]) -> list[Group]:
+    """The record of the file is not validated, so it may have anything."""
+    groups = options.get("servers")
+    is_valid = isinstance(groups, list) and all(isinstance(group, dict) and isinstance(group.get("count"), int) for group in groups)
+    return cast(list[Group], groups) if is_valid else []
+
+
+def _is_pairing_guessed(origin: ProxyOrigin, groups: Sequence[Group]) -> bool:
+    """A log with addresses does not show which host name belongs to its slow server."""
+    differ = len({repr((group.get("speed"), group.get("slots"))) for group in groups}) > 1
+    return differ and origin.product in _LOG_ADDRESSES and origin.reports("host_name")
+
+
+def _pair(old: Sequence[Group], new: Sequence[Group]) -> Iterator[tuple[int, int]]:
+    """The indices of the same server before and after. A group grows and shrinks at its end."""
+    before, after = ([cast(int, group["count"]) for group in groups] for groups in (old, new))
+    if len(old) != len(new) and sum(before) == sum(after):  # groups were only split or merged
+        before, after = [sum(before)], [sum(after)]
+    elif len(old) != len(new):  # the groups after one that was added or removed cannot be told apart
+        are_same = [{**first, "count": 0} == {**second, "count": 0} for first, second in zip(old, new, strict=False)]
+        before = before[: [*are_same, False].index(False)]
+    place = index = 0
+    for old_count, new_count in zip(before, after, strict=False):
+        yield from ((place + offset, index + offset) for offset in range(min(old_count, new_count)))
+        place, index = place + old_count, index + new_count

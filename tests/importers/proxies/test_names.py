@@ -1,0 +1,94 @@
+"""The user's names for servers are stored in order and without credentials, follow changes of the pool, and appear in results."""
+
+import json
+
+import pytest
+
+import distviz
+from simulator.importers.proxies.listing import list_lines
+from simulator.importers.proxies.patching.record import record_patch
+from simulator.importers.proxies.redaction import write_name
+from simulator.inputs.proxy_terms import resized
+from simulator.scenarios.document import parse, with_config
+from simulator.scenarios.proxy_names import hide_names
+from simulator.scenarios.server_names import name_servers
+from simulator.studies.stress.study import StressStudy
+from tests.importers.proxies.named_files import FILES, MARKER, SECRET, load
+from tests.importers.proxies.reading import servers
+from tests.studies.computing import compute_all, plan_study
+
+ONE, TWO, THREE = (f"zebra{number}.test:80" for number in (1, 2, 3))
+
+
+@pytest.fixture
+def shop(tmp_path):
+    """Three groups of one server."""
+    return load("nginx", tmp_path, 0)
+
+
+@pytest.mark.parametrize("product", FILES)
+def test_servers_are_named_in_their_order_and_without_credentials(product, tmp_path):
+    document = load(product, tmp_path)
+    names = ["zebra1", "zebra2", "zebra3"] if product == "haproxy" else [ONE, TWO, THREE]
+    assert list(name_servers(document).values()) == names and servers(document, "weight")[1] == 2
+    assert SECRET not in json.dumps(document.document()) and MARKER not in json.dumps(hide_names(document).document())
+
+
+@pytest.mark.parametrize(
+    ("written", "name"),
+    [
+        ("https://ada:p@ss@web:443, ada:pass@db:5432", "https://web:443, db:5432"),
+        ("/pay?key=a&b[]=c", "/pay?key=…"),
+        ("web\x1b[2J\udcff", "web?[2J?"),
+        *((name, name) for name in ("= /exact", r"~ \.php?$", "example.com:80 @fallback", "app@stream")),
+    ],
+)
+def test_a_name_has_no_credentials_or_control_characters(written, name):
+    assert write_name(written) == name
+
+
+def test_names_follow_their_servers(shop):
+    first, second, third = shop.config["servers"]
+    for groups, names in (
+        ([first | {"count": 3}, second, third], {0: ONE, 3: TWO, 4: THREE}),
+        ([first, second | {"weight": 7}, third], {0: ONE, 1: TWO, 2: THREE}),
+        ([first | {"count": 3}], {0: ONE, 1: TWO, 2: THREE}),
+        ([first, second, third, second], {0: ONE, 1: TWO, 2: THREE}),
+        ([first, third], {0: ONE}),
+        ([second, third], {}),
+    ):
+        assert name_servers(with_config(shop, {"servers": groups})) == names
+    assert name_servers(resized(shop, "-1")) == {0: ONE, 1: TWO}
+
+
+def test_a_patch_keeps_the_names_of_the_servers_that_stay(shop):
+    groups = shop.config["servers"]
+    assert record_patch(shop, shop.config | {"servers": groups[:2]}).names.servers == [ONE, TWO]
+    assert record_patch(shop, shop.config | {"servers": [*groups, groups[0]]}).names.servers == [ONE, TWO, THREE]
+
+
+@pytest.mark.parametrize("product", ["nginx", "haproxy", "envoy", "traefik"])
+def test_listed_lines_name_only_the_existing_servers(product, tmp_path):
+    document = load(product, tmp_path, 0)
+    first, second, third = document.config["servers"]
+    config = document.config | {"servers": [first, second | {"weight": 5}, third | {"count": 2}]}
+    named, hidden = ("\n".join(line.text for line in list_lines(each, config)) for each in (document, hide_names(document)))
+    assert "zebra2" in named and "192.0.2.2" not in named and "192.0.2.4" in named
+    assert MARKER not in hidden and "192.0.2.2" in hidden
+
+
+@pytest.mark.slow
+def test_a_report_names_the_server_of_a_fault(shop):
+    crash = {"at_ns": 11 * 10**9, "kind": "crash", "target": "server-1"}
+    named = parse(shop.document() | {"duration_s": 20, "actions": [crash]})
+    report, hidden = (distviz.simulate(document.document()).report for document in (named, hide_names(named)))
+    assert [row.name for row in report.table("servers").rows][1] == f"{TWO} (server-1)"
+    assert TWO in " ".join(report.assumptions) and "server-1" in " ".join(hidden.assumptions)
+
+
+@pytest.mark.slow
+def test_a_stress_test_names_the_server_that_it_hits_and_stores_no_name(shop):
+    study = plan_study(StressStudy, shop, {"tests": ["crash"], "seeds": 2, "fault_s": 3, "strategies": ["random"]})
+    results = compute_all(study)
+    shown = json.dumps(study.conclude(results).document())
+    assert TWO in shown and "server-1" not in shown and MARKER not in json.dumps([study.dump_plan(), study.dump(results)])
