@@ -99,7 +99,7 @@ function Union({ form, node, path, both }) {
 
 /** A list of alike groups: one row each of what is simple, and below it, folded, what has parts of its own. */
 function Rows({ form, node, path }) {
-  const rows = form.get(path);
+  const rows = form.get(path) ?? []; // a document omits an empty list of routes
   const item = unwrap(node.items, form.root).node;
   const columns = Object.entries(item.properties ?? {}).map(([key, raw]) => ({ key, ...unwrap(raw, form.root) }))
     .filter(({ node: { input } }) => input !== "endpoint" || endpointsOf(form).length > 0 || rows.some((row) => row.endpoint));
