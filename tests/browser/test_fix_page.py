@@ -45,7 +45,7 @@ def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_aga
 
     added = page.locator(".fix-diff ins", has_text="proxy_next_upstream").first.inner_text().strip()
     find_button(page, "Download patch").click()
-    page.get_by_label("Your NGINX configuration").set_input_files(FILE)
+    page.get_by_label("Choose files").set_input_files(FILE)
     with page.expect_download() as download:
         find_button(page, "Download").click()
     assert re.search(rf"^\+\s*{re.escape(added)}", Path(download.value.path()).read_text(encoding="utf-8"), re.MULTILINE)

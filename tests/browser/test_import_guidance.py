@@ -46,7 +46,7 @@ def test_the_logged_latencies_line_up_with_the_prediction(page):
     page.goto("/recordings/")
     choose(page, "access.log", access_log())
     choose(page, "nginx.conf", TWO_UPSTREAMS.encode())
-    page.get_by_label("Upstream", exact=True).select_option("shop")
+    expect(page.get_by_role("region", name="Pools")).to_be_visible()
     page.get_by_role("button", name="Import", exact=True).click()
     page.locator(".setup-bar").get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url(re.compile("/runs/"))

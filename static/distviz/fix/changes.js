@@ -6,6 +6,7 @@ import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "../stress/text.js";
 import { isRunning } from "../stress/transport.js";
+import { chooseWatched } from "./rows.js";
 import { server } from "./transport.js";
 
 const LOCK = html`
@@ -14,7 +15,7 @@ const LOCK = html`
 `;
 const LINE_TAGS = { add: "ins", remove: "del" };
 
-export function ChangesCard({ search, fix, actions }) {
+export function ChangesCard({ search, fix, view, changeView, actions }) {
   const { report, locks, product, alternative } = search.fix;
   const refusal = actions.refusalAt("changes");
   return html`<section class="stress-card fix-changes" aria-labelledby="fix-changes">
@@ -22,6 +23,7 @@ export function ChangesCard({ search, fix, actions }) {
       <h2 id="fix-changes">${t("{fix}: what to change", { fix: fix.title })}</h2>
       ${!report && html`<span class="tag unknown">${t("not confirmed")}</span>`}
       ${fix.key === alternative?.key && html`<span class="tag failed">${t("does harm")}</span>`}
+      <${FixSwitch} result=${search.fix} ...${{ fix, changeView }} />
     </div>
     <ul class="fix-list">
       ${fix.changes.map(
@@ -44,7 +46,7 @@ export function ChangesCard({ search, fix, actions }) {
     </small>
     ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
-    ${!isRunning(search) && html`<${Buttons} ...${{ search, fix, actions }} />`}
+    ${!isRunning(search) && html`<${Buttons} ...${{ search, fix, view, actions }} />`}
   </section>`;
 }
 
@@ -56,6 +58,22 @@ export function Warnings({ texts }) {
   return html`<ul class="note warning fix-warnings" aria-label=${t("Warnings")}>
     ${texts.map((text) => html`<li>${keepUnits(text)}</li>`)}
   </ul>`;
+}
+
+/** With several pools, the rows of the other fix may be far down the table. */
+function FixSwitch({ result: { subject, fixes }, fix, changeView }) {
+  if (subject !== "pools" || fixes.length < 2) return null;
+  return html`<div class="switch" role="group" aria-label=${t("Fixes")}>
+    ${fixes.map(
+      ({ key, title }) => html`<button
+        type="button"
+        aria-pressed=${key === fix.key}
+        onClick=${() => changeView({ row: key, test: "" })}
+      >
+        ${title}
+      </button>`,
+    )}
+  </div>`;
 }
 
 /** lock: the Choice that rules the change out. */
@@ -100,8 +118,9 @@ function Diff({ lines }) {
 }
 
 /** Only a confirmed fix has a patch. Without a proxy file, the scenario is what changes. */
-function Buttons({ search, fix, actions }) {
-  const { product, report, tests } = search.fix;
+function Buttons({ search, fix, view, actions }) {
+  const { product, report } = search.fix;
+  const { row, test, pool } = chooseWatched(search.fix, fix, view);
   const { mayCreate } = actions;
   const isBusy = actions.busy === "changes";
   return html`<div class="row fix-buttons">
@@ -111,10 +130,12 @@ function Buttons({ search, fix, actions }) {
         type="button"
         class="button primary"
         aria-disabled=${isBusy}
-        onClick=${() => actions.watch("changes", fix.key, fix.focus || tests[0].key)}
+        onClick=${() => actions.watch("changes", row, test)}
       >
         ${icon("play")}
-        ${t("Watch before and after")}
+        <span>
+          ${pool ? t("Watch {pool} before and after", { pool }) : t("Watch before and after")}
+        </span>
       </button>`
     }
     ${

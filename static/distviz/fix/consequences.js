@@ -16,7 +16,8 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
     ...(fix?.assumptions ?? []),
     ...(report?.assumptions ?? []).map(endSentence),
   ];
-  const warnings = report?.warnings ?? [];
+  // the table lists the pools that are not tested
+  const warnings = (report?.warnings ?? []).filter((text) => !result.untested?.includes(text));
   const hasChecks = Boolean(fix && report) && checks.length > 0;
   const lists = [costs, assumptions, warnings, withheld, rejected];
   if (!hasChecks && lists.every((list) => !list.length)) return null;

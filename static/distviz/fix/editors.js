@@ -21,14 +21,22 @@ export function Editor(given) {
   />`;
 }
 
-function SettingsForm({ result: { request, locks, permissions }, startAgain, frame, open }) {
+function SettingsForm({
+  result: { subject, request, locks, permissions },
+  startAgain,
+  frame,
+  open,
+}) {
   const fields = describeSharedSettings();
   const form = useSettings(fields, request, {
     locks: request.locks ?? [],
     allow: request.allow ?? [],
   });
   const change = form.document.value;
-  return html`<${Settings} ...${{ form, fields, change, startAgain, frame, open }}>
+  return html`<${Settings}
+    ...${{ form, fields, change, startAgain, frame }}
+    open=${subject !== "pools" && open}
+  >
     <${Choices}
       form=${form}
       path="locks"

@@ -8,12 +8,14 @@ import { t } from "../lib/text.js";
 import { Head } from "../stress/head.js";
 import { useFollowed, useRequests } from "../stress/page_state.js";
 import { ShareDialog } from "../stress/share_dialog.js";
+import { TrafficCard } from "../stress/traffic.js";
 import { isRunning } from "../stress/transport.js";
-import { useView } from "../stress/view.js";
+import { encodeView, useView } from "../stress/view.js";
 import { ChangesCard } from "./changes.js";
 import { ConsequencesCard } from "./consequences.js";
 import { PatchDialog } from "./patch_dialog.js";
-import { listChoices, TableCard } from "./table.js";
+import { findFix, listChoices } from "./rows.js";
+import { TableCard } from "./table.js";
 import { server } from "./transport.js";
 import { Verdict } from "./verdict.js";
 
@@ -28,23 +30,21 @@ function Page({ first, suite, mayCreate }) {
   const requests = useRequests();
   const result = search.fix;
   const fix = useChosenFix(result, view.row);
+  const { from } = view;
   const startAgain = (change, options) =>
-    server.startAgain(search, { ...result.request, ...change }, options);
+    server.startAgain(
+      search,
+      { ...result.request, ...change },
+      { view: encodeView({ from }), ...options },
+    );
   const actions = {
-    ...requests,
-    mayCreate,
+    ...listActions({ search, show, fix, requests, startAgain, mayCreate }),
     open: setDialog,
-    stop: () => requests.attempt("verdict", async () => show(await server.cancel(search))),
-    repeat: () => requests.attempt("verdict", () => startAgain({})),
-    lock: (kind) =>
-      requests.attempt("changes", () =>
-        startAgain({ locks: [...(result.request.locks ?? []), kind] }),
-      ),
-    adopt: () => requests.attempt("changes", () => server.adopt(search, fix.key)),
-    watch: (place, row, test) => requests.attempt(place, () => server.watch(search, row, test)),
   };
   const openOther = () =>
-    requests.attempt("tabs", () => server.openCounterpart(search, selectShared(result.request)));
+    requests.attempt("tabs", () =>
+      server.openCounterpart(search, selectShared(result.request), { from }),
+    );
   const hasTabs = Boolean(search.counterpart || (mayCreate && suite));
   const withSuite = { ...result, ...suite };
   const close = () => setDialog("");
@@ -55,10 +55,13 @@ function Page({ first, suite, mayCreate }) {
       preload=${Editor.load}
       requests=${requests}
       hasFaults=${Boolean(suite)}
+      from=${from}
+      document=${search.document}
       tabs=${hasTabs && { current: "fix", other: search.counterpart, openOther }}
     />
-    <div class="stress-cards fix-cards">
+    <div class=${`stress-cards fix-cards ${result.subject === "pools" ? "has-pools" : "has-setups"}`}>
       <${Verdict} search=${search} actions=${actions} />
+      <${TrafficCard} result=${result} label=${t("Search again")} actions=${actions} />
       ${
         result.tests.length > 0 &&
         html`<${TableCard}
@@ -66,7 +69,7 @@ function Page({ first, suite, mayCreate }) {
           isRunning=${isRunning(search)}
         />`
       }
-      ${fix && html`<${ChangesCard} ...${{ search, fix, actions }} />`}
+      ${fix && html`<${ChangesCard} ...${{ search, fix, view, changeView, actions }} />`}
       <${ConsequencesCard} ...${{ result, fix, view, changeView, actions }} />
     </div>
     ${
@@ -99,13 +102,29 @@ function Page({ first, suite, mayCreate }) {
   `;
 }
 
+/** What the cards can do. An action that this reader lacks is false. */
+function listActions({ search, show, fix, requests, startAgain, mayCreate }) {
+  const { attempt } = requests;
+  const { request } = search.fix;
+  return {
+    ...requests,
+    mayCreate,
+    openPool: mayCreate && ((key) => attempt("pool", () => server.openPool(search, request, key))),
+    stateTraffic: mayCreate && ((traffic) => attempt("traffic", () => startAgain({ traffic }))),
+    stop: () => attempt("verdict", async () => show(await server.cancel(search))),
+    repeat: () => attempt("verdict", () => startAgain({})),
+    lock: (kind) =>
+      attempt("changes", () => startAgain({ locks: [...(request.locks ?? []), kind] })),
+    adopt: () => attempt("changes", () => server.adopt(search, fix.key)),
+    watch: (place, row, test) => attempt(place, () => server.watch(search, row, test)),
+  };
+}
+
 /** The fix of the selected row. Selecting a cell of the user's setup does not change it. */
 function useChosenFix(result, row) {
   const chosen = useRef("");
-  const fixes = listChoices(result);
-  const find = (wanted) => fixes.find(({ key }) => key === wanted);
-  if (find(row)) chosen.current = row;
-  return find(chosen.current) ?? find(result.best) ?? fixes[0];
+  if (findFix(result, row)) chosen.current = row;
+  return findFix(result, chosen.current) ?? findFix(result, result.best) ?? listChoices(result)[0];
 }
 
 /** The fields of a request that a stress test has too. */

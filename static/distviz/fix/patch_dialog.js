@@ -1,8 +1,11 @@
-// "Download patch". The server keeps no proxy configuration, so the user chooses the file again.
+// "Download patch". The server keeps no proxy configuration, so the user chooses it again.
 
 import { html, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { Refusal } from "../lib/rest.js";
 import { t } from "../lib/text.js";
+import { FileButtons, useFolderDrop } from "../recordings/file_choice.js";
+import { isNamedLikeLog, packFiles } from "../recordings/folder.js";
 import { Dialog } from "../stress/dialog.js";
 import { useRequests } from "../stress/page_state.js";
 import { Warnings } from "./changes.js";
@@ -10,60 +13,44 @@ import { PATCH_FILE, server } from "./transport.js";
 
 export function PatchDialog({ search, fix, close }) {
   const requests = useRequests();
+  const [file, setFile] = useState(null);
   const [isSaved, setSaved] = useState(false);
-  const [needsUpstream, setNeedsUpstream] = useState(false);
   const refusal = requests.refusalAt("patch");
+  const choose = (all) => {
+    setFile(packFiles(all.filter((member) => !isNamedLikeLog(member))));
+    setSaved(false);
+  };
+  const { over, zone } = useFolderDrop(choose);
   const submit = (event) => {
     event.preventDefault();
-    const form = new FormData(event.currentTarget);
-    form.set("key", fix.key);
     setSaved(false);
-    requests.attempt("patch", () =>
-      server.downloadPatch(search, form).then(
-        () => setSaved(true),
-        (error) => {
-          if (error.field === "upstream") setNeedsUpstream(true);
-          throw error;
-        },
-      ),
-    );
+    requests.attempt("patch", async () => {
+      if (!file) throw new Refusal(t("Choose your configuration first."));
+      await server.downloadPatch(search, fix.key, file);
+      setSaved(true);
+    });
   };
   return html`<${Dialog} title=${t("Download patch")} close=${close}>
     <form onSubmit=${submit}>
       <div class="stress-dialog-body">
-        <div class="field">
-          <label for="fix-file">
-            ${t("Your {product} configuration", { product: search.fix.product })}
-          </label>
-          <input
-            class="input fix-file"
-            type="file"
-            id="fix-file"
-            name="file"
-            required
-            aria-describedby="fix-file-help"
-            onChange=${() => setNeedsUpstream(false)}
-          />
-          <p class="field-help" id="fix-file-help">
+        <div class=${`drop fix-file ${over ? "over" : ""}`} ...${zone}>
+          <strong role="status">
+            ${file?.name ?? t("Your {product} configuration", { product: search.fix.product })}
+          </strong>
+          <${FileButtons} id="fix-file" label=${t("Choose files")} choose=${choose} />
+          <p class="field-help">
             ${t(
-              "Choose the file that you imported. distviz never stores it, because it may contain secrets.",
+              "Drop or choose the files, folder or archive that you imported. distviz never stores them, because they may contain secrets.",
             )}
           </p>
         </div>
-        ${
-          needsUpstream &&
-          html`<div class="field">
-            <label for="fix-upstream">${t("Upstream")}</label>
-            <input class="input" id="fix-upstream" name="upstream" required />
-          </div>`
-        }
         ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
         ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
         ${
           isSaved &&
           html`<p class="note success" role="status">
-            ${t("Review the patch, then apply it in the folder of your file:")}${" "}
-            <code>patch -p1 ${"<"} ${PATCH_FILE}</code>
+            ${t("Review the patch, then apply it in the folder of your configuration:")}${" "}
+            <code class="fix-command">patch -p1 ${"<"} ${PATCH_FILE}</code>
           </p>`
         }
       </div>

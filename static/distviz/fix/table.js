@@ -3,45 +3,53 @@
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
+import { PoolNotes, PoolTitle } from "../stress/pools.js";
+import { RouteTable } from "../stress/routes.js";
 import { Basis, Table } from "../stress/table.js";
 import { emphasizeValue, keepUnits } from "../stress/text.js";
 import { findCell, isComputed } from "../stress/view.js";
-
-/** The fixes, and then the alternative. */
-export function listChoices({ fixes, alternative }) {
-  return alternative ? [...fixes, alternative] : fixes;
-}
+import { findFix, listRowsOf } from "./rows.js";
 
 /** fix: the one that is shown below, if any. */
 export function TableCard({ result, fix, view, changeView, actions, isRunning }) {
   const { tests, rows, measure } = result;
-  const renderTitle = (row) =>
-    listChoices(result).some(({ key }) => key === row.key)
-      ? html`<button
-          type="button"
-          class="fix-row"
-          aria-pressed=${row.key === fix?.key}
-          onClick=${() => changeView({ row: row.key, test: "" })}
-        >
-          ${renderName(row)}
-        </button>`
-      : renderName(row);
+  const outlined = fix ? listRowsOf(result, fix) : [];
+  const renderTitle = (row) => {
+    if (findFix(result, row.key))
+      return html`<button
+        type="button"
+        class="fix-row"
+        aria-pressed=${outlined.includes(row)}
+        onClick=${() => changeView({ row: row.key, test: "" })}
+      >
+        ${renderName(row)}
+      </button>`;
+    if (result.subject !== "pools") return renderName(row);
+    const hint = t("Search for a fix in this pool alone");
+    return html`<${PoolTitle} ...${{ row, hint, actions }} />`;
+  };
   return html`<section
     class=${`stress-card stress-results fix-results ${isRunning ? "is-running" : ""}`}
     aria-labelledby="fix-measure"
   >
     <h2 id="fix-measure">${measure.heading}</h2>
     <${Cells}
-      ...${{ tests, rows, measure, renderTitle, view, changeView, actions }}
+      ...${{ tests, rows, measure, renderTitle, outlined, view, changeView, actions }}
       labelledBy="fix-measure"
-      outlined=${rows.find(({ key }) => key === fix?.key)}
     />
-    <${Basis} result=${result} />
+    <${PoolNotes} result=${result} actions=${actions} />
+    <${Basis} result=${result}>
+      ${
+        result.subject === "pools" &&
+        actions.openPool &&
+        html`<li>${t("Select a pool's name to search in it alone.")}</li>`
+      }
+    </${Basis}>
   </section>`;
 }
 
 function renderName({ title, note }) {
-  return html`<span>${title}</span> <small>${note}</small>`;
+  return html`<span title=${title}>${title}</span> <small>${note}</small>`;
 }
 
 /** A table, and its selected cell. All tables of the page share one selection. */
@@ -57,12 +65,12 @@ export function Cells({ view, changeView, actions, renderTitle = renderName, ...
       reveal=${() => {}}
     />
     <div aria-live="polite">
-      ${selected && html`<${SelectedCell} ...${selected} actions=${actions} />`}
+      ${selected && html`<${SelectedCell} ...${selected} measure=${table.measure} actions=${actions} />`}
     </div>
   `;
 }
 
-function SelectedCell({ row, column, cell, actions }) {
+function SelectedCell({ row, column, cell, measure, actions }) {
   const refusal = actions.refusalAt("cell");
   const text =
     [cell.cause, cell.detail].filter(Boolean).join(" ") || (cell.comparison ? "" : column.reason);
@@ -84,5 +92,6 @@ function SelectedCell({ row, column, cell, actions }) {
       </button>`
     }
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
+    <${RouteTable} routes=${cell.routes} measures=${[measure]} />
   </div>`;
 }

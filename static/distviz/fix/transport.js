@@ -25,11 +25,11 @@ export const server = {
     }
   },
 
-  /**
-   * form: the FormData of the request.
-   * The patch is saved as bytes, because it has the encoding of the user's file.
-   */
-  async downloadPatch(search, form) {
+  /** The patch is saved as bytes, because it has the encoding of the user's file. */
+  async downloadPatch(search, key, file) {
+    const form = new FormData();
+    form.set("key", key);
+    form.set("file", file);
     const options = { method: "POST", headers: { "X-CSRFToken": csrf() }, body: form };
     const response = await fetch(`${FIXES}${search.id}/patch/`, options).catch(() => null);
     if (!response) throw new Refusal(t("The server could not be reached."));

@@ -4,6 +4,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "../stress/text.js";
+import { trimCaveat } from "../stress/traffic.js";
 import { isRunning } from "../stress/transport.js";
 import { Headline, Progress, Step, VerdictCard } from "../stress/verdict.js";
 
@@ -18,8 +19,8 @@ export function Verdict({ search, actions }) {
  * If the search was restricted and something still fails, the next step is to lift a restriction.
  */
 function describeVerdict({ fix }, actions) {
-  const { report, caveat, log_lines, is_solved, locks, permissions } = fix;
-  const text = html`<${Headline} report=${report} caveat=${caveat} logLines=${log_lines}>
+  const { report, log_lines, is_solved, locks, permissions } = fix;
+  const text = html`<${Headline} report=${report} caveat=${trimCaveat(fix)} logLines=${log_lines}>
     ${keepUnits(report.headline)}
   </${Headline}>`;
   const isRestricted =

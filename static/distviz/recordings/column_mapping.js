@@ -29,7 +29,6 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
   const [name, setName] = useState(file.name.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson))?(\.gz)?$/i, ""));
   const asked = useRef({ mapping: look.mapping, setup: UNKNOWN });
   const settings = { mapping, ...setup };
-  const waiting = Boolean(config && !config.report);
   useEffect(() => void (config && setSetup((typed) => ({ ...typed, strategy: "" }))), [config]); // the configuration names the strategy
   useEffect(() => {
     asked.current = { ...asked.current, mapping: look.mapping };
@@ -64,8 +63,7 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
     <${Columns} ...${shared} />
     <${RowConditions} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
-    <button type="submit" class="button primary" disabled=${busy || stale || waiting}>${t("Import")}</button>
-    ${waiting && html`<p class="field-help">${t("Choose an upstream above first.")}</p>`}
+    <button type="submit" class="button primary" disabled=${busy || stale}>${t("Import")}</button>
     ${stale && !wrong && html`<p class="field-help" role="status">${t("Re-reading the file with these columns…")}</p>`}
   </form>`;
 }

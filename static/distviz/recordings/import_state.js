@@ -2,7 +2,9 @@
 // The files stay in the browser.
 
 import { signal } from "../lib/html.js";
-import { upload } from "../lib/rest.js";
+import { Refusal, upload } from "../lib/rest.js";
+import { t } from "../lib/text.js";
+import { isNamedLikeLog, packFiles } from "./folder.js";
 import { NO_FACTS } from "./trace_fields.js";
 
 const PROXY_CONFIG = "proxy_config";
@@ -15,8 +17,8 @@ export class ImportState {
   /** {file, look: its preview or null, settings: {mapping, servers, workers, strategy}} */
   log = signal(null);
   /**
-   * {file, scenario: the key of the scenario that supplies the traffic or "", upstreams, upstream,
-   * report, current}
+   * {file, scenario: the key of the scenario that supplies the traffic or "", only: the one pool
+   * to import or "", and the preview: upstreams, report, pools, unused, unread}
    */
   config = signal(null);
 
@@ -25,6 +27,38 @@ export class ImportState {
 
   constructor(urls) {
     this.urls = urls;
+  }
+
+  /**
+   * Adds [{path, file}]: one file of any kind, or those of a configuration and perhaps its log.
+   * Resolves like `add`.
+   */
+  async addAll(all, tools) {
+    if (all.length === 1 && !all[0].path.includes("/")) return this.add(all[0].file, tools);
+    const log = await this.#findLog(all, tools);
+    const file = packFiles(all.filter((member) => member !== log && !isNamedLikeLog(member)));
+    if (!file)
+      throw new Refusal(t("Choose the files of one configuration, and at most one log."), "file");
+    // the configuration first, so that the log is read with it
+    await this.readConfig({ file, scenario: this.config.peek()?.scenario ?? "" }, tools);
+    return log ? this.add(log.file, tools) : null;
+  }
+
+  /** The log among several files, if any. Unless a name shows it, it can only be the largest. */
+  async #findLog(all, tools) {
+    const loose = all.filter(({ path }) => !path.includes("/"));
+    const named = loose.filter(isNamedLikeLog);
+    if (named.length > 1)
+      throw new Refusal(t("Choose the files of one configuration, and at most one log."), "file");
+    if (named.length === 1 || loose.length === 0) return named[0];
+    const largest = loose.reduce((a, b) => (a.file.size > b.file.size ? a : b));
+    try {
+      const found = await upload(this.urls.preview, formData({ file: largest.file }), tools);
+      return found.send_to ? undefined : largest;
+    } catch (error) {
+      if (error.field === undefined) throw error;
+      return undefined;
+    }
   }
 
   /**
@@ -67,16 +101,16 @@ export class ImportState {
    * The log is then fitted again, with the new configuration's hash key.
    */
   async readConfig(wanted, tools) {
-    const { file, upstream, scenario } = wanted ?? {};
+    const { file, only = "", scenario } = wanted ?? {};
     const found =
       wanted &&
       (await upload(
         `${this.urls.recordings}proxy-config/preview/`,
-        formData({ upstream, scenario, file }),
+        formData({ upstream: only, scenario, file }),
         tools,
       ));
-    this.config.value = wanted && { file, scenario, ...found };
-    if (!this.log.peek()?.look || (wanted && !found.report)) return;
+    this.config.value = wanted && { file, only, scenario, ...found };
+    if (!this.log.peek()?.look) return;
     const { mapping: chosen, servers, workers } = this.log.peek().settings;
     const mapping = { ...chosen };
     delete mapping.hash; // the configuration decides it
@@ -96,21 +130,21 @@ export class ImportState {
     return this.config.peek() ? made.scenario_url : made.url;
   }
 
-  /** Resolves to the URL of the scenario. */
+  /** Resolves to the {key, url} of the scenario, which replays the log if there is one. */
   async importConfig(tools) {
-    const { file, upstream, scenario } = this.config.peek();
-    return (
-      await upload(
-        `${this.urls.recordings}proxy-config/`,
-        formData({ upstream, scenario, file }),
-        tools,
-      )
-    ).url;
+    const log = this.log.peek();
+    if (log) {
+      const made = await upload(this.urls.recordings, this.#logForm(log.file, log.settings), tools);
+      return { key: made.scenario, url: made.scenario_url };
+    }
+    const { file, only, scenario } = this.config.peek();
+    const form = formData({ upstream: only, scenario, file });
+    return upload(`${this.urls.recordings}proxy-config/`, form, tools);
   }
 
   #logForm(file, { mapping, ...fields }) {
     const config = this.config.peek();
-    const proxy = config?.report && { upstream: config.upstream, proxy_config: config.file };
+    const proxy = config && { upstream: config.only, proxy_config: config.file };
     return formData({ mapping: mapping && JSON.stringify(mapping), ...fields, ...proxy, file });
   }
 }

@@ -1,6 +1,7 @@
-// An uploaded proxy configuration: the choice of upstream, the directive report and, without a log,
-// the choice of traffic.
+// An uploaded proxy configuration: its pools, the directive report and, without a log, the choice
+// of traffic.
 
+import { number } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { ProxyNote } from "./directive_report.js";
@@ -8,46 +9,21 @@ import { Warnings } from "./reading_note.js";
 
 /**
  * `config`: see import_state.js. `scenarios`: [{key, title}]. `change(part)` previews it again.
- * `create` is null if there is a log.
+ * `create` is null if there is a log, and `stress` while that cannot be read.
  */
-export function ProxyPanel({ config, scenarios, busy, change, create }) {
-  const { report, upstreams, upstream } = config;
+export function ProxyPanel({ config, scenarios, busy, change, create, stress }) {
+  const { report, upstreams, pools } = config;
+  const title =
+    pools.length > 1 ? t("Directives of {pool}", { pool: pools[0].name }) : t("Directives");
   return html`<section class="panel stack proxy-panel" aria-labelledby="proxy-title">
-    <h2 id="proxy-title">
-      ${
-        report
-          ? t("{product} configuration", { product: report.product_name })
-          : t("Proxy configuration")
-      }
-    </h2>
+    <h2 id="proxy-title">${t("{product} configuration", { product: report.product_name })}</h2>
+    ${upstreams.length > 1 && html`<${Pools} ...${config} />`}
     ${
       (upstreams.length > 1 || create) &&
       html`<div class="proxy-choices">
         ${
           upstreams.length > 1 &&
-          html`<div class="field">
-            <label for="proxy-upstream">${t("Upstream")}</label>
-            <select
-              class="select"
-              id="proxy-upstream"
-              disabled=${busy}
-              aria-describedby="proxy-upstream-help"
-              onChange=${(event) => change({ upstream: event.target.value })}
-            >
-              ${!upstream && html`<option value="" selected>${t("Choose one")}</option>`}
-              ${upstreams.map(
-                (name) =>
-                  html`<option key=${name} value=${name} selected=${name === upstream}>
-                    ${name}
-                  </option>`,
-              )}
-            </select>
-            <p class="field-help" id="proxy-upstream-help">
-              ${t("The file has {count} server pools. A scenario simulates one of them.", {
-                count: upstreams.length,
-              })}
-            </p>
-          </div>`
+          html`<${Narrowing} ...${config} busy=${busy} pick=${(only) => change({ only })} />`
         }
         ${
           create &&
@@ -60,22 +36,75 @@ export function ProxyPanel({ config, scenarios, busy, change, create }) {
         }
       </div>`
     }
-    ${
-      report &&
-      html`
-        <${Warnings} warnings=${report.warnings} />
-        <${ProxyNote} report=${report} title=${t("Directives")} open=${Boolean(create)} />
-      `
-    }
-    ${
-      create &&
-      html`<p>
-        <button type="button" class="button primary" disabled=${busy || !report} onClick=${create}>
+    <div class="row">
+      <button type="button" class="button primary" disabled=${busy || !stress} onClick=${stress}>
+        ${t("Run the stress test")}
+      </button>
+      ${
+        create &&
+        html`<button type="button" class="button" disabled=${busy} onClick=${create}>
           ${t("Create a scenario")}
-        </button>
-      </p>`
-    }
+        </button>`
+      }
+    </div>
+    <${Warnings} warnings=${report.warnings} />
+    <${ProxyNote} report=${report} title=${title} open=${Boolean(create)} />
   </section>`;
+}
+
+function Pools({ pools, unused, unread }) {
+  const hasLog = pools.some(({ requests }) => requests !== null);
+  const columns = {
+    servers: t("Servers"),
+    routes: t("Routes"),
+    ...(hasLog && { requests: t("Requests") }),
+  };
+  const skipped = [
+    ...unread.map(({ name, cause }) => [name, `${t("Could not be read.")} ${cause}`]),
+    ...unused.map((name) => [name, t("Not tested: no route uses it.")]),
+  ];
+  return html`<div class="table-wrap proxy-pools" tabindex="0" role="region" aria-label=${t("Pools")}>
+    <table class="table compact">
+      <thead>
+        <tr>
+          <th scope="col">${t("Pool")}</th>
+          ${Object.values(columns).map((title) => html`<th scope="col" class="number">${title}</th>`)}
+        </tr>
+      </thead>
+      <tbody>
+        ${pools.map(
+          (pool) => html`<tr>
+            <th scope="row">${pool.name}</th>
+            ${Object.keys(columns).map((key) => html`<td class="number">${number(pool[key])}</td>`)}
+          </tr>`,
+        )}
+        ${skipped.map(
+          ([name, text]) => html`<tr class="quiet-text">
+            <th scope="row">${name}</th>
+            <td colspan=${Object.keys(columns).length}>${text}</td>
+          </tr>`,
+        )}
+      </tbody>
+    </table>
+  </div>`;
+}
+
+function Narrowing({ upstreams, only, busy, pick }) {
+  return html`<div class="field">
+    <label for="proxy-upstream">${t("Pools to test")}</label>
+    <select
+      class="select"
+      id="proxy-upstream"
+      disabled=${busy}
+      onChange=${(event) => pick(event.target.value)}
+    >
+      <option value="" selected=${!only}>${t("All pools in use")}</option>
+      ${upstreams.map(
+        (name) =>
+          html`<option key=${name} value=${name} selected=${name === only}>${name}</option>`,
+      )}
+    </select>
+  </div>`;
 }
 
 function Traffic({ scenarios, chosen, busy, pick }) {

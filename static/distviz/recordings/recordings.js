@@ -5,9 +5,11 @@ import { t } from "../lib/text.js";
 import { number, span, three } from "../lib/format.js";
 import { ago } from "../controls/relative_time.js";
 import { Busy, Refusal, useTask } from "../controls/progress_button.js";
-import { useDrop } from "../controls/file_drop.js";
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
+import { startStressTest } from "../stress/start.js";
+import { FileButtons, useFolderDrop } from "./file_choice.js";
+import { nameFiles } from "./folder.js";
 import { ImportState } from "./import_state.js";
 import { TraceFields, isAtTraceField } from "./trace_fields.js";
 
@@ -36,15 +38,14 @@ function Import({ data }) {
     }
   });
   const reading = (file, work) => guarded(t("Reading {name}", { name: file.name }), work);
-  const choose = (first, all) => {
-    if (!first) return;
-    const large = all.find(({ size }) => size > data.upload_bytes_at_most);
+  const choose = (all) => {
+    if (all.length === 0 || task) return;
+    const large = all.find(({ file }) => file.size > data.upload_bytes_at_most)?.file;
     if (large) return setWrong({ field: "file", message: t("{name} is too large. The upload limit is {size}.", { name: large.name, size: sized(data.upload_bytes_at_most) }) });
-    if (all.length > 2) return setWrong({ field: "file", message: t("Choose at most two files: a log and a proxy configuration.") });
     LogPanel.load();
-    const [smaller, larger] = all.sort((a, b) => a.size - b.size); // the configuration first, so that the log is sent only once
-    reading(larger ?? smaller, async (tools) => (await state.add(smaller, tools)) ?? (larger && state.add(larger, tools)));
+    reading({ name: nameFiles(all) }, (tools) => state.addAll(all, tools));
   };
+  const importConfig = (next) => guarded(t("Importing {name}", { name: config.file.name }), async (tools) => next(await state.importConfig(tools)));
   const files = [
     log && { file: log.file, kind: t("Log"), remove: () => { state.log.value = null; setWrong(null); } },
     config && { file: config.file, kind: t("Proxy configuration"), remove: () => reading(config.file, (tools) => state.readConfig(null, tools)) },
@@ -61,9 +62,10 @@ function Import({ data }) {
       <p id="trace-fields-title" class="small">${t("Importing traces? They rarely record these values. Enter those that you know before you choose the file.")}</p>
       <${TraceFields} facts=${state.facts} wrong=${wrong} /></section>`}
     ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{
-      config: { ...config, report: config.report && (log?.look?.proxy ?? config.report) }, busy, scenarios: data.scenarios,
+      config: { ...config, report: log?.look?.proxy ?? config.report, pools: log?.look?.pools ?? config.pools }, busy, scenarios: data.scenarios,
       change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),
-      create: log ? null : () => guarded(t("Importing {name}", { name: config.file.name }), (tools) => state.importConfig(tools)) }} />`}
+      stress: log && !log.look ? null : () => importConfig(({ key }) => startStressTest({ scenario: key })),
+      create: log ? null : () => importConfig(({ url }) => url) }} />`}
     ${log && html`<${Guard} key="log" View=${LogPanel} title=${t("Import settings")} given=${{
       log, config, wrong, busy, titles: data.format_titles, strategies: data.strategies,
       preview: (settings) => reading(log.file, (tools) => state.readLog(settings, tools)),
@@ -72,7 +74,7 @@ function Import({ data }) {
 }
 
 function Drop({ choose, files, next, busy, may, most }) {
-  const { over, zone, pick } = useDrop(choose);
+  const { over, zone } = useFolderDrop(choose);
   if (!may) return html`<p class="note">${t("Sign in to import a log.")} <a href="/accounts/login/?next=/recordings/">${t("Sign in")}</a></p>`;
   const small = files.length > 0;
   return html`<div class="drop ${over ? "over" : ""} ${small ? "compact" : ""}" ...${zone}>
@@ -81,10 +83,10 @@ function Drop({ choose, files, next, busy, may, most }) {
         <span class="tag plain">${kind}</span> <strong>${file.name}</strong> <span class="quiet-text small">${sized(file.size)}</span>
         <button type="button" class="link-button small" disabled=${busy} aria-label=${t("Remove {name}", { name: file.name })} onClick=${remove}>${t("Remove")}</button></li>`)}</ul>`
       : html`<strong>${t("Drop a log, a proxy configuration or both here")}</strong>`}
-    <label class="button ${small ? "" : "primary"}">${small ? next : t("Choose a file")}
-      <input class="visually-hidden" type="file" id="file" multiple disabled=${busy} onChange=${pick} /></label>
+    <${FileButtons} id="file" label=${small ? next : t("Choose files")} isPrimary=${!small} disabled=${busy} choose=${choose} />
     ${!small && html`<p class="quiet-text small">${t("Logs from a web server, proxy, load balancer or load test, or CSV or JSON Lines files; plain text or .gz, up to {size}. The file is parsed on this server. Only request timestamps, durations, status codes and paths are stored, and a hash of client addresses only for a strategy that hashes them.", { size: sized(most) })}</p>
-    <p class="quiet-text small">${t("nginx.conf, the output of nginx -T, haproxy.cfg, Envoy YAML, a Caddyfile or Traefik's dynamic configuration sets the strategy, weights, health checks, retries and limits. Only these options are stored, never the file.")}</p>
+    <p class="quiet-text small">${t("nginx.conf, the output of nginx -T, haproxy.cfg, Envoy YAML, a Caddyfile or Traefik's dynamic configuration sets the strategy, weights, health checks, retries and limits. Only these options are stored, never the file.")}${" "}
+      ${t("A configuration can be several files, a folder, or a zip or tar archive.")}</p>
     <p class="quiet-text small">${t("Compose files, Kubernetes manifests and traces from Jaeger, Zipkin or OpenTelemetry are converted into a diagram that you can run and edit.")}</p>`}
   </div>`;
 }

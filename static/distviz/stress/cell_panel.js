@@ -5,11 +5,12 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { CellChart } from "./chart.js";
+import { RouteTable } from "./routes.js";
 import { emphasizeValue, keepUnits } from "./text.js";
 import { isComputed } from "./view.js";
 
 /** selected: see `findCell`. element: a ref for the panel. */
-export function CellPanel({ selected, colourOf, actions, isRunning, element }) {
+export function CellPanel({ stress, selected, colourOf, actions, isRunning, element }) {
   return html`<section
     class="stress-card stress-panel"
     ref=${element}
@@ -17,13 +18,13 @@ export function CellPanel({ selected, colourOf, actions, isRunning, element }) {
   >
     ${
       selected
-        ? html`<${Explanation} ...${{ selected, colourOf, actions, isRunning }} />`
+        ? html`<${Explanation} ...${{ stress, selected, colourOf, actions, isRunning }} />`
         : html`<p class="stress-hint">${t("Select a cell to see the cause of its result.")}</p>`
     }
   </section>`;
 }
 
-function Explanation({ selected, colourOf, actions, isRunning }) {
+function Explanation({ stress, selected, colourOf, actions, isRunning }) {
   const { row, column, cell } = selected;
   const refusal = actions.refusalAt("panel");
   const detail = cell.detail || (cell.state === "none" ? "" : column.reason);
@@ -33,6 +34,7 @@ function Explanation({ selected, colourOf, actions, isRunning }) {
       <h2>${keepUnits(cell.cause || describeMissing(cell, isRunning))}</h2>
       ${detail && html`<p>${keepUnits(detail)}</p>`}
     </div>
+    <${RouteTable} routes=${cell.routes} measures=${stress.measures} />
     ${cell.chart && html`<${CellChart} chart=${cell.chart} colourOf=${colourOf} />`}
     ${cell.comparison && html`<p>${emphasizeValue(cell.comparison)}</p>`}
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}

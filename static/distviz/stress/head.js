@@ -4,21 +4,26 @@
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
+import { AllPoolsLink } from "./pools.js";
+import { addView } from "./view.js";
 
 const PENCIL = html`<path d="M3.5 16.5l1-4 9-9 3 3-9 9zM11.5 5.5l3 3" />`;
 
 /**
  * result: a StressResult or FixResult. open(name): shows a dialog. preload(): loads the dialogs.
- * tabs: see `Tabs`; false for none.
+ * tabs: see `Tabs`; false for none. from: see view.js. document: the scenario.
  */
-export function Head({ result, open, preload, requests, tabs, hasFaults = true }) {
+export function Head({ result, open, preload, requests, tabs, from, document, hasFaults = true }) {
   const button = (name, label) =>
     html`<button type="button" class="button" aria-haspopup="dialog" onClick=${() => open(name)}>
       ${label}
     </button>`;
   const refusal = requests.refusalAt("tabs");
+  const pool = result.subject !== "pools" && document?.proxy?.names?.pool;
   return html`<header class="stress-head" onPointerEnter=${preload}>
+    <${AllPoolsLink} from=${from} />
     <h1>${result.title}</h1>
+    ${pool && html`<span class="stress-of-pool">${t("Pool")} <b translate="no">${pool}</b></span>`}
     ${
       result.slo &&
       html`<button
@@ -34,7 +39,12 @@ export function Head({ result, open, preload, requests, tabs, hasFaults = true }
     }
     ${
       tabs &&
-      html`<${Tabs} ...${tabs} subject=${result.subject} isBusy=${requests.busy === "tabs"} />`
+      html`<${Tabs}
+        ...${tabs}
+        subject=${result.subject}
+        from=${from}
+        isBusy=${requests.busy === "tabs"}
+      />`
     }
     <span class="row stress-tools">
       ${hasFaults && button("faults", t("Edit faults"))}
@@ -49,14 +59,15 @@ export function Head({ result, open, preload, requests, tabs, hasFaults = true }
  * current: "stress" or "fix". other: the address of the other tab, if it exists.
  * openOther(): starts it.
  */
-function Tabs({ subject, current, other, openOther, isBusy }) {
+function Tabs({ subject, current, other, openOther, from, isBusy }) {
   const isDiagram = subject === "components" || subject === "diagram";
-  const titles = { stress: isDiagram ? t("Components") : t("Strategies"), fix: t("Fixes") };
+  const rows = isDiagram ? t("Components") : t("Strategies");
+  const titles = { stress: subject === "pools" ? t("Pools") : rows, fix: t("Fixes") };
   return html`<nav class="stress-tabs" aria-label=${t("Stress test")}>
     ${Object.entries(titles).map(([key, title]) => {
       if (key === current) return html`<span aria-current="page">${title}</span>`;
       return other
-        ? html`<a href=${other}>${title}</a>`
+        ? html`<a href=${addView(other, { from })}>${title}</a>`
         : html`<button type="button" aria-disabled=${isBusy} onClick=${openOther}>
             ${title}
           </button>`;

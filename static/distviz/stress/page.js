@@ -10,6 +10,7 @@ import { Head } from "./head.js";
 import { useFollowed, useRequests } from "./page_state.js";
 import { ShareDialog } from "./share_dialog.js";
 import { TableCard } from "./table.js";
+import { TrafficCard } from "./traffic.js";
 import { isRunning, server } from "./transport.js";
 import { Notes, Verdict } from "./verdict.js";
 import { encodeView, findCell, useView } from "./view.js";
@@ -32,25 +33,11 @@ function Page({ first, transport, mayCreate }) {
       test,
       { ...stress.request, ...change },
       {
-        view: encodeView({ measure: view.measure, rows: view.rows }),
+        view: encodeView({ measure: view.measure, rows: view.rows, from: view.from }),
         ...options,
       },
     );
-  const hasSearch = Boolean(transport.openCounterpart && (mayCreate || test.counterpart));
-  const findFix = (place) => requests.attempt(place, () => transport.openCounterpart(test, {}));
-  const actions = {
-    ...requests,
-    findFix: hasSearch && (() => findFix("verdict")),
-    needsInstallation: !transport.openCounterpart,
-    cancel: () => requests.attempt("verdict", async () => show(await transport.cancel(test))),
-    accept: (change) => requests.attempt("verdict", () => startAgain(change)),
-    computeMore: () =>
-      requests.attempt("more", () =>
-        startAgain(stress.more.change, { view: encodeView({ ...view, rows: "all" }) }),
-      ),
-    watch: (place, { row, column }) =>
-      requests.attempt(place, () => transport.watch(test, row.key, column.key)),
-  };
+  const actions = listActions({ test, show, view, transport, requests, startAgain, mayCreate });
   const close = () => setDialog("");
   const hasTable = stress.tests.length > 0 || !stress.report;
   return html`
@@ -60,16 +47,19 @@ function Page({ first, transport, mayCreate }) {
       preload=${Editor.load}
       requests=${requests}
       hasFaults=${hasTable}
+      from=${view.from}
+      document=${test.document}
       tabs=${
-        hasSearch && {
+        actions.findFix && {
           current: "stress",
           other: test.counterpart,
-          openOther: () => findFix("tabs"),
+          openOther: () => actions.findFix("tabs"),
         }
       }
     />
     <div class="stress-cards">
       <${Verdict} test=${test} colourOf=${colourOf} actions=${actions} />
+      <${TrafficCard} result=${stress} label=${t("Run again")} actions=${actions} />
       ${
         hasTable &&
         html`
@@ -113,6 +103,32 @@ function Page({ first, transport, mayCreate }) {
       />`
     }
   `;
+}
+
+/** What the cards can do. An action that this reader or this transport lacks is false. */
+function listActions({ test, show, view, transport, requests, startAgain, mayCreate }) {
+  const { attempt } = requests;
+  const { request, more } = test.stress;
+  const hasSearch = Boolean(transport.openCounterpart && (mayCreate || test.counterpart));
+  const hasPoolPages = Boolean(transport.openPool && mayCreate);
+  return {
+    ...requests,
+    findFix:
+      hasSearch &&
+      ((place) => attempt(place, () => transport.openCounterpart(test, {}, { from: view.from }))),
+    openPool:
+      hasPoolPages && ((key) => attempt("pool", () => transport.openPool(test, request, key))),
+    stateTraffic: mayCreate && ((traffic) => attempt("traffic", () => startAgain({ traffic }))),
+    needsInstallation: !transport.openCounterpart,
+    cancel: () => attempt("verdict", async () => show(await transport.cancel(test))),
+    accept: (change) => attempt("verdict", () => startAgain(change)),
+    computeMore: () =>
+      attempt("more", () =>
+        startAgain(more.change, { view: encodeView({ ...view, rows: "all" }) }),
+      ),
+    watch: (place, { row, column }) =>
+      attempt(place, () => transport.watch(test, row.key, column.key)),
+  };
 }
 
 function describeSharing() {

@@ -37,6 +37,7 @@ export function SloForm({ result, startAgain, frame }) {
     </button>`;
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
     <p>${t("A cell passes if its requests meet this service level objective (SLO).")}</p>
+    ${result.subject === "pools" && html`<p>${t("An SLO that you set applies to every pool.")}</p>`}
     <div class="fields">
       ${Object.entries(fields).map(
         ([key, node]) => html`<${Field}
@@ -89,7 +90,7 @@ export function useSettings(fields, request, others) {
 
 /**
  * "Configure": the `fields`, then the children, and the way to the scenario.
- * change: what the form makes of the request.
+ * change: what the form makes of the request. open: false if there is no one scenario to edit.
  */
 export function Settings({ form, fields, change, startAgain, frame, open, children }) {
   const submit = (signal) => startAgain(change, { signal });
@@ -97,7 +98,9 @@ export function Settings({ form, fields, change, startAgain, frame, open, childr
     form.tried.value = true;
     if (form.problems().length === 0) open("scenario", change);
   };
-  const extra = html`<button type="button" class="button quiet" onClick=${editScenario}>
+  const extra =
+    open &&
+    html`<button type="button" class="button quiet" onClick=${editScenario}>
     ${t("Edit the scenario…")}
   </button>`;
   return html`<${RequestForm} form=${form} submit=${submit} frame=${frame} extra=${extra}>
@@ -148,7 +151,10 @@ export function SettingsForm({
     strategies: request.strategies ?? [],
   });
   const change = { ...form.document.value, proxy: form.get("proxy") || null };
-  return html`<${Settings} ...${{ form, fields, change, startAgain, frame, open }}>
+  return html`<${Settings}
+    ...${{ form, fields, change, startAgain, frame }}
+    open=${subject !== "pools" && open}
+  >
     ${
       subject === "strategies" &&
       html`<${Strategies} form=${form} schema=${system.schema} rows=${rows} />`

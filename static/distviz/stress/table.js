@@ -4,6 +4,7 @@
 import { html, useLayoutEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t, tn } from "../lib/text.js";
+import { PoolNotes, PoolTitle } from "./pools.js";
 import { keepUnits } from "./text.js";
 import { isComputed } from "./view.js";
 
@@ -39,15 +40,11 @@ export function TableCard({
     (row) => !row.is_folded || (folded.includes(row) && (isUnfolded || row === selected?.row)),
   );
   const select = (row, column) => changeView({ row: row.key, test: column.key });
-  const renderTitle = (row) => html`
-    <span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>
-      ${row.title}
-    </span>${" "}
-    <small>${row.note}</small>
-  `;
+  const renderTitle = (row) =>
+    html`<${RowTitle} ...${{ stress, row, selected, colourOf, actions }} />`;
   const refusal = actions.refusalAt("more");
   return html`<section
-    class=${`stress-card stress-results ${isRunning ? "is-running" : ""}`}
+    class=${`stress-card stress-results has-${stress.subject} ${isRunning ? "is-running" : ""}`}
     aria-labelledby="stress-measure"
   >
     <div class="row apart">
@@ -69,7 +66,7 @@ export function TableCard({
       ...${{ rows, measure, selected, select, reveal, renderTitle }}
       tests=${stress.tests}
       isMainMeasure=${measure === stress.measures[0]}
-      corner=${stress.subject === "strategies" ? t("Strategy") : t("Component")}
+      corner=${{ strategies: t("Strategy"), pools: t("Pool") }[stress.subject] ?? t("Component")}
       labelledBy="stress-measure"
     />
     ${
@@ -98,7 +95,13 @@ export function TableCard({
       </button>`
     }
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
+    <${PoolNotes} result=${stress} actions=${actions} />
     <${Basis} result=${stress}>
+      ${
+        stress.subject === "pools" &&
+        actions.openPool &&
+        html`<li>${t("Select a pool's name to compare its strategies.")}</li>`
+      }
       ${
         measure !== stress.measures[0] &&
         html`<li>
@@ -107,6 +110,19 @@ export function TableCard({
       }
     </${Basis}>
   </section>`;
+}
+
+function RowTitle({ stress, row, selected, colourOf, actions }) {
+  if (stress.subject === "pools") {
+    const hint = t("Compare the strategies of this pool");
+    return html`<${PoolTitle} ...${{ row, hint, actions }} />`;
+  }
+  return html`
+    <span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>
+      ${row.title}
+    </span>${" "}
+    <small>${row.note}</small>
+  `;
 }
 
 /** The legend, with further items as children, and what the numbers rest on. */
@@ -164,7 +180,7 @@ function useVisibleSelection(table, selected) {
   }, [selected?.row.key, selected?.column.key]);
 }
 
-/** corner: what the rows are. renderTitle(row): its heading. outlined: a row to mark as a whole. */
+/** corner: what the rows are. renderTitle(row): its heading. outlined: rows to mark as a whole. */
 export function Table({
   tests,
   rows,
@@ -174,7 +190,7 @@ export function Table({
   labelledBy,
   renderTitle,
   selected,
-  outlined,
+  outlined = [],
   select,
   reveal,
 }) {
@@ -183,7 +199,7 @@ export function Table({
   useVisibleSelection(table, selected);
   const tabStop = rows.includes(selected?.row)
     ? selected
-    : { row: outlined ?? rows[0], column: tests[0] };
+    : { row: outlined[0] ?? rows[0], column: tests[0] };
   const move = (event, from) => {
     if (!(event.key in MOVES) || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
@@ -224,7 +240,10 @@ export function Table({
       </thead>
       <tbody>
         ${rows.map(
-          (row, y) => html`<tr key=${row.key} class=${row === outlined ? "is-outlined" : undefined}>
+          (row, y) => html`<tr
+            key=${row.key}
+            class=${outlined.includes(row) ? "is-outlined" : undefined}
+          >
             <th scope="row">${renderTitle(row)}</th>
             ${tests.map((column, x) => renderCell(row, y, column, x))}
             <td class="stress-passes">${emphasizePassed(row)}</td>

@@ -5,6 +5,7 @@
 
 import { savePage } from "../controls/file_transfer.js";
 import { ask, askSure, Refusal } from "../lib/rest.js";
+import { addView } from "./view.js";
 
 export const STRESS_TESTS = "/api/stress-tests/";
 export const FIXES = "/api/fixes/";
@@ -54,15 +55,21 @@ export function connect(route, sourceName, otherRoute) {
       location.assign(view ? `${started.url}#${view}` : started.url);
     },
 
+    /** Opens the same for one of several pools, with a way back. The whole goes on running. */
+    async openPool(test, request, upstream) {
+      const { url } = await ask("POST", route, { ...request, [sourceName]: test.id, upstream });
+      location.assign(addView(url, { from: test.id }));
+    },
+
     /**
      * Opens the other tab, and starts it with `request` if it does not exist.
      * It may have been started since this page was loaded.
      */
-    async openCounterpart(test, request) {
+    async openCounterpart(test, request, view) {
       const { counterpart } = await fetchAgain(test);
-      location.assign(
-        counterpart ?? (await ask("POST", otherRoute, { ...request, [sourceName]: test.id })).url,
-      );
+      const url =
+        counterpart ?? (await ask("POST", otherRoute, { ...request, [sourceName]: test.id })).url;
+      location.assign(addView(url, view));
     },
 
     /** Opens a run of the cell with these keys. */

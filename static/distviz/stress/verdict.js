@@ -6,6 +6,7 @@ import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { unattended } from "../lib/unattended.js";
 import { colourNames, keepUnits } from "./text.js";
+import { trimCaveat } from "./traffic.js";
 import { isRunning } from "./transport.js";
 import { findCell } from "./view.js";
 
@@ -68,10 +69,10 @@ export function Progress({ test, share }) {
 }
 
 function describeVerdict(stress, colourOf, actions) {
-  const { report, caveat, names, offer, focus } = stress;
+  const { report, names, offer, focus } = stress;
   const isFailing = stress.passed === false;
   const text = html`
-    <${Headline} report=${report} caveat=${caveat} logLines=${stress.log_lines}>
+    <${Headline} report=${report} caveat=${trimCaveat(stress)} logLines=${stress.log_lines}>
       ${colourNames(report.headline, names, colourOf)}
     </${Headline}>
     ${
@@ -91,7 +92,9 @@ function describeVerdict(stress, colourOf, actions) {
   const fix =
     isFailing &&
     actions.findFix &&
-    html`<${Step} actions=${actions} run=${actions.findFix}>${t("Find a fix")}</${Step}>`;
+    html`<${Step} actions=${actions} run=${() => actions.findFix("verdict")}>
+      ${t("Find a fix")}
+    </${Step}>`;
   const otherLoad =
     offer &&
     html`<${Step}

@@ -1,9 +1,9 @@
 // What the reader has chosen to see, kept in the fragment of the address: {row, test, measure,
-// rows}. `rows` is "all" if unfolded.
+// rows, from}. `rows` is "all" if unfolded. `from`: for one pool, the id of the experiment with all.
 
 import { useEffect, useState } from "../lib/html.js";
 
-const KEYS = ["row", "test", "measure", "rows"];
+const KEYS = ["row", "test", "measure", "rows", "from"];
 
 function readView() {
   const params = new URLSearchParams(location.hash.slice(1));
@@ -13,6 +13,11 @@ function readView() {
 /** A view as a fragment, without "#". */
 export function encodeView(view) {
   return new URLSearchParams(Object.entries(view).filter(([, value]) => value)).toString();
+}
+
+/** `address` with the fragment of a view. */
+export function addView(address, view) {
+  return [address, encodeView(view)].filter(Boolean).join("#");
 }
 
 /** Other parts of the fragment stay as they are: the interactive site keeps the scenario there. */

@@ -81,7 +81,7 @@ class FixResult:
     passed: whether the user's setup passes every test. is_solved: whether it or a fix does. Both are None without a verdict.
     product: the name of the proxy whose file can be patched, if any. progress: from 0 to 1; it never falls.
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
-    inputs, missing_fact: as in a stress test.
+    inputs, missing_fact, untested: as in a stress test.
     """
 
     subject: Literal["balancer", "diagram", "pools"]
@@ -114,6 +114,7 @@ class FixResult:
     log_lines: tuple[str, ...] = ()
     inputs: tuple[Input, ...] = ()
     missing_fact: MissingFact | None = None
+    untested: tuple[str, ...] = ()
 
     def list_choices(self) -> tuple[Fix, ...]:
         """The fixes, and then the alternative."""

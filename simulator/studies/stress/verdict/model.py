@@ -181,6 +181,7 @@ class StressResult:
     legend: the meaning of each state. focus: the keys of the row and test to select first. slo: None until it is known.
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
     inputs: of the busiest pool. missing_fact: None unless a test is undecided. `passed` is then None too, unless another test fails.
+    untested: with several pools, sentences on those that have no row. The report has them among its warnings.
     """
 
     subject: Literal["strategies", "components", "pools"]
@@ -205,6 +206,7 @@ class StressResult:
     log_lines: tuple[str, ...] = ()
     inputs: tuple[Input, ...] = ()
     missing_fact: MissingFact | None = None
+    untested: tuple[str, ...] = ()
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, JsonValue]:
         """The result as JSON, by default in the active language."""

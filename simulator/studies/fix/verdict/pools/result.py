@@ -60,6 +60,7 @@ def describe_pools(start: FixResult, overview: Overview, found: Found) -> FixRes
         product=busiest.product,
         candidates=sum(own.candidates for own in found.values()),
         seeds=seeds,
+        untested=tuple(overview.list_untested()),
         inputs=overview.merge_inputs({pool: own.inputs for pool, own in shown.items()}),
         missing_fact=overview.choose_fact({pool: own.missing_fact for pool, own in shown.items()}),
         progress=sum(own.progress for own in found.values()) / len(found),

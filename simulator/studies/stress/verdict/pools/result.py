@@ -54,6 +54,7 @@ def describe_pools(overview: Overview, found: Found, request: Mapping[str, JsonV
         {**LEGEND, **{state: text for result in found.values() for state, text in result.legend.items()}},
         seeds=seeds,
         fault_s=busiest.fault_s,
+        untested=tuple(overview.list_untested()),
         inputs=overview.merge_inputs({pool: result.inputs for pool, result in found.items()}),
         missing_fact=overview.choose_fact({pool: result.missing_fact for pool, result in found.items()}),
     )

@@ -1,0 +1,121 @@
+// The numbers that no log shows: rate, service time and workers. Entering one starts the stress
+// test or the search again.
+
+import { listed, number } from "../lib/format.js";
+import { html, useState } from "../lib/html.js";
+import { NumberBox } from "../lib/number_box.js";
+import { t } from "../lib/text.js";
+import { keepUnits } from "./text.js";
+
+/** Without the advice on the missing fact, which names a flag. The card has its field instead. */
+export function trimCaveat({ caveat, missing_fact }) {
+  return missing_fact ? caveat.replace(missing_fact.text, "").trim() : caveat;
+}
+
+/**
+ * result: a StressResult or FixResult. label: of the button.
+ * actions.stateTraffic(numbers) is false if the reader cannot start anything.
+ */
+export function TrafficCard({ result, label, actions }) {
+  const { inputs = [] } = result;
+  if (inputs.length === 0) return null;
+  // With a log, only the workers can be a guess, and they belong to its import.
+  const isExample = inputs.some(({ key }) => key !== "workers");
+  return html`<section class="stress-card stress-traffic" aria-labelledby="stress-traffic">
+    <div>
+      <h2 id="stress-traffic">${isExample ? t("Example traffic") : t("Not in the log")}</h2>
+      <${Advice} result=${result} isExample=${isExample} />
+    </div>
+    ${
+      isExample && actions.stateTraffic
+        ? html`<${TrafficForm} ...${{ result, label, actions }} />`
+        : html`<ul>${inputs.map(({ text }) => html`<li>${keepUnits(text)}</li>`)}</ul>`
+    }
+  </section>`;
+}
+
+function Advice({ result: { subject, inputs, missing_fact, tests }, isExample }) {
+  const undecided = tests.filter(({ key }) => missing_fact?.tests.includes(key));
+  const hasGuesses = inputs.some((input) => input.is_guessed);
+  return html`<p id="stress-traffic-advice">
+    ${
+      undecided.length > 0
+        ? html`<b>
+            ${t("Enter “{fact}” to settle what is undecided: {tests}.", {
+              fact: describeTraffic()[missing_fact.key].label,
+              tests: listed(undecided.map(({ title }) => title)),
+            })}
+          </b>`
+        : hasGuesses && isExample && t("Replace the guesses that you know better.")
+    }${" "}
+    ${
+      isExample
+        ? subject === "pools" && t("A number applies to each pool without logged requests.")
+        : html`<a href="/recordings/">${t("Import the log again with this number.")}</a>`
+    }
+  </p>`;
+}
+
+function TrafficForm({ result: { inputs, missing_fact }, label, actions }) {
+  const [typed, setTyped] = useState({});
+  const refusal = actions.refusalAt("traffic");
+  const entered = Object.entries(typed).filter(([, value]) => typeof value === "number");
+  const submit = (event) => {
+    event.preventDefault();
+    if (entered.length > 0) actions.stateTraffic(Object.fromEntries(entered));
+    else event.currentTarget.elements[missing_fact?.key ?? inputs[0].key].focus();
+  };
+  return html`<form onSubmit=${submit}>
+    ${inputs.map(
+      (input) => html`<${TrafficField}
+        key=${input.key}
+        input=${input}
+        typed=${typed[input.key]}
+        isMissing=${input.key === missing_fact?.key}
+        change=${(value) => setTyped((before) => ({ ...before, [input.key]: value }))}
+      />`,
+    )}
+    <button
+      class=${`button ${entered.length > 0 ? "primary" : ""}`}
+      aria-disabled=${actions.busy === "traffic"}
+    >
+      ${label}
+    </button>
+    ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
+  </form>`;
+}
+
+/** A guess is only the placeholder, so that typing the same number confirms it. */
+function TrafficField({ input, typed, isMissing, change }) {
+  const { key, value, low, high, is_guessed, text } = input;
+  const range = { low: number(low, 2), high: number(high, 2) };
+  const { label, ...node } = describeTraffic()[key];
+  const id = `traffic-${key}`;
+  const shown = typed === undefined && !is_guessed ? value : typed;
+  return html`<div class=${`field ${isMissing ? "is-missing" : ""}`}>
+    <label for=${id}>${label}</label>
+    <${NumberBox}
+      ...${{ id, node, change }}
+      name=${key}
+      value=${shown}
+      placeholder=${value}
+      aria-describedby=${`${id}-help ${isMissing ? "stress-traffic-advice" : ""}`}
+    />
+    <small id=${`${id}-help`} title=${text}>
+      ${
+        is_guessed &&
+        html`<span class="tag plain unknown">${t("guess")}</span>${" "}
+          ${t("tested from {low} to {high}", range)}`
+      }
+    </small>
+  </div>`;
+}
+
+/** By the key of an input. The ranges are those of simulator/scenarios/traffic_facts.py. */
+function describeTraffic() {
+  return {
+    rate_per_s: { label: t("Requests per second"), minimum: 0.01, maximum: 1e6 },
+    service_ms: { label: t("Mean service time (ms)"), minimum: 0.01, maximum: 6e5 },
+    workers: { label: t("Workers per server"), type: "integer", minimum: 1, maximum: 1000 },
+  };
+}
