@@ -7,15 +7,18 @@ import pytest
 import distviz
 from simulator.importers.proxies.listing import list_lines
 from simulator.importers.proxies.patching.record import record_patch
+from simulator.importers.proxies.patching.several_pools import PoolFix, patch_pools
 from simulator.importers.proxies.redaction import write_name
 from simulator.inputs.proxy_terms import resized
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.proxy_names import hide_names
 from simulator.scenarios.server_names import name_servers
+from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.stress.study import StressStudy
 from tests.importers.proxies.named_files import FILES, MARKER, SECRET, load
-from tests.importers.proxies.reading import servers
+from tests.importers.proxies.reading import applied, read, servers
 from tests.studies.computing import compute_all, plan_study
+from tests.studies.pool_files import NGINX
 
 ONE, TWO, THREE = (f"zebra{number}.test:80" for number in (1, 2, 3))
 
@@ -75,6 +78,17 @@ def test_listed_lines_name_only_the_existing_servers(product, tmp_path):
     named, hidden = ("\n".join(line.text for line in list_lines(each, config)) for each in (document, hide_names(document)))
     assert "zebra2" in named and "192.0.2.2" not in named and "192.0.2.4" in named
     assert MARKER not in hidden and "192.0.2.2" in hidden
+
+
+def test_a_pool_without_names_is_patched_by_its_identifier():
+    setup = read(NGINX)
+    document = hide_names(applied(NGINX, upstream="admin"))
+    fix = PoolFix("pool-2", document, document.config | {"strategy": {"name": "weighted_least_connections"}})
+    assert b"+    least_conn;\n     server 10.0.2.1:9000" in patch_pools([fix], setup, "nginx.conf").diff
+
+
+def test_a_proxy_with_its_defaults_has_no_names():
+    assert parse(describe_pool({"servers": 2, "rate_per_s": 5, "service_ms": 50, "proxy": "nginx"})).proxy.names is None
 
 
 @pytest.mark.slow

@@ -6,6 +6,8 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.importers.proxies.patching.patch import Patch, Patcher, follow_scenario
 from simulator.importers.proxies.patching.text import Source, make_relative
+from simulator.importers.proxies.read_back import origin_of
+from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.scenario import config_of
 from simulator.importers.proxies.setup import MAIN, ProxySetup
 from simulator.scenarios.document import ScenarioDocument
@@ -25,7 +27,7 @@ class PoolFix(NamedTuple):
 
 def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch:
     """A pool that cannot be patched is left out with a note. name: the main file's path in the diff. Raises Mistake if none can be."""
-    setups = [follow_scenario(_find_pool(setup, fix.name), fix.document) for fix in fixes]
+    setups = [follow_scenario(_find_pool(setup, fix), fix.document) for fix in fixes]
     first: Patcher | None = None
     files, notes, errors = None, [], []
     for fix, pool in zip(fixes, setups, strict=True):
@@ -44,8 +46,11 @@ def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch
     return Patch(whole.diff, list(dict.fromkeys(whole.notes)), Source(setup.files[MAIN]).encoding)
 
 
-def _find_pool(setup: ProxySetup, name: str) -> ProxySetup:
+def _find_pool(setup: ProxySetup, fix: PoolFix) -> ProxySetup:
+    """A viewer of a shared search has no names, but may have the file. Then a plain identifier in the directives finds the pool."""
+    origin = origin_of(fix.document)
+    wanted = origin.names.pool if origin.names else origin.upstream
     for pool in setup.list_pools():
-        if pool.upstream == name:
+        if write_name(pool.upstream) == wanted:
             return pool
-    raise Mistake("file", Phrase(_OTHER_FILE, name=name))
+    raise Mistake("file", Phrase(_OTHER_FILE, name=fix.name))

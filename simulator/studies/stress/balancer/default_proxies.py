@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pydantic import JsonValue
 
 from simulator.importers import proxies
+from simulator.scenarios.proxy_names import drop_names
 from simulator.scenarios.proxy_origin import ProductKey
 
 
@@ -67,4 +68,4 @@ def put_behind_proxy(document: Mapping[str, JsonValue], product: ProductKey, ser
     lines = [template.server.format(number=number) for number in range(servers)]
     text = "".join([template.head, *lines, template.tail])
     setup = proxies.read(BytesIO(text.encode()), product)
-    return proxies.apply(setup, document)
+    return drop_names(proxies.apply(setup, document))  # they are the template's, not the user's
