@@ -40,7 +40,6 @@ def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
 
 def check_stored_size(document: dict) -> None:
     """Mistake (413) if `document`, with its defaults filled in, could be stored but not read again by `loaded`."""
-    document = _without_pools(document)
     if len(json.dumps(document)) > MAX_BYTES and (size := len(json.dumps(_tidied(document, (), 0)))) > MAX_BYTES:
         sentence = N_("With all defaults filled in, the document is {size:,} kB; the limit is {most} kB.")
         raise Mistake("", Phrase(sentence, size=-(-size // 1024), most=MAX_BYTES // 1024), status=413)

@@ -104,6 +104,10 @@ class ScenarioDocument(Part):
         """The JSON that `parse` turns into an equal ScenarioDocument. It is a copy, which the caller may change."""
         return self.model_dump(mode="json", by_alias=True, exclude_none=True)
 
+    def first_pool(self) -> "ScenarioDocument":
+        """The same without the other pools of its proxy."""
+        return self.model_copy(update={"pools": None}) if self.pools else self
+
     def recordings(self) -> list[str]:
         """The keys of the Recordings that the Config names."""
         return sorted(self.replays())
@@ -154,7 +158,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     made = _configured(document, document.config)
     if made.config != document.config:  # validators skip defaults, which may contradict what was given: a minimum above the default maximum
         checked(document.facts.config, made.config, "config")
-    check_stored_size(made.document())
+    check_stored_size(made.first_pool().document())
     _check_lanes("compare", made, made.compare)
     return _with_story(made)
 
@@ -200,9 +204,14 @@ def bare(raw: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in raw.items() if name not in ("compare", "compare_by_default", "beats", "keep_beats", "summary", "pools")}
 
 
+def without_pools(raw: dict[str, Any]) -> dict[str, Any]:
+    """A Scenario as JSON without the other pools of its proxy. Only a stress test and a search for a fix use them."""
+    return {name: value for name, value in raw.items() if name != "pools"}
+
+
 def with_config(document: ScenarioDocument, overrides: dict, prefix: str = "config") -> ScenarioDocument:
     """`document` with `overrides` laid over its Config: a lane of a Comparison. Mistake below `prefix`."""
-    raw = bare(document.document()) | {"config": merged(document.config, overrides)}
+    raw = bare(document.first_pool().document()) | {"config": merged(document.config, overrides)}
     try:
         return parse(raw)
     except Mistake as mistake:

@@ -24,15 +24,19 @@ def has_several_pools(document: ScenarioDocument) -> bool:
 
 def list_pools(document: ScenarioDocument) -> list[Json]:
     """The scenario of each pool as JSON, most traffic first. Any other scenario is its own only pool."""
-    return [document.model_copy(update={"pools": None}).document(), *(document.pools.others if document.pools else ())]
+    return [document.first_pool().document(), *(document.pools.others if document.pools else ())]
 
 
 def list_recordings(document: ScenarioDocument) -> list[str]:
     """The keys of those that any of its pools replays."""
-    configs = (cast(Json, pool.get("config") or {}) for pool in (document.pools.others if document.pools else ()))
-    arrivals = (config.get("arrivals") for config in configs)
-    keys = (str(each["recording"]) for each in arrivals if isinstance(each, dict) and "recording" in each)
-    return sorted({*document.recordings(), *keys})
+    return sorted({*document.recordings(), *find_recordings(document.pools.others if document.pools else ())})
+
+
+def find_recordings(pools: Sequence[Json]) -> list[str]:
+    """The same for pools that have not been checked."""
+    configs = (pool.get("config") for pool in pools)
+    arrivals = (config.get("arrivals") for config in configs if isinstance(config, dict))
+    return [str(each["recording"]) for each in arrivals if isinstance(each, dict) and "recording" in each]
 
 
 def read_pool(pool: Json) -> ScenarioDocument:

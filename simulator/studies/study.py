@@ -20,7 +20,7 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
 
 if TYPE_CHECKING:  # it needs NumPy, which a protocol's hunt does without
@@ -46,10 +46,16 @@ class Limits(NamedTuple):
     """What the machine or the user's budget allows. A plan uses fewer seeds or shorter runs to stay within it, unless they were chosen.
 
     cell_requests: in all runs of one cell. The default keeps the usual table within a minute on two cores.
+    runs: of all pools together. Planning takes time too, so it ends with TooManyPools as soon as they are exceeded.
     """
 
     seeds: int = 10
     cell_requests: float = 1_200_000
+    runs: int | None = None
+
+
+class TooManyPools(Mistake):
+    """The pools of a configuration need more than `Limits.runs`."""
 
 
 class Cost(NamedTuple):

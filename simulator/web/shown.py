@@ -24,6 +24,8 @@ from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
 from simulator.stage.systems import chosen_of, nodes_of
 from simulator.runs.runs import timelines
 from simulator.runs.runs.presentation import ownership
+from simulator.scenarios.document import without_pools
+from simulator.scenarios.pool_documents import find_recordings
 from simulator.stage.page_data import Viewer
 from simulator.stage.run_json import comparison_json, system_json
 from simulator.rendering.words import translated
@@ -55,7 +57,8 @@ def system(key: str) -> dict | None:
 
 def card(scenario: Scenario, who) -> dict:
     """A CARD (see pages.py)."""
-    document = shelf.parsed(scenario)
+    document = shelf.parsed(without_pools(scenario.document))
+    recordings = sorted({*document.recordings(), *find_recordings((scenario.document.get("pools") or {}).get("others", ()))})
     return redaction.redact({
         "key": scenario.key, **document.told(language()),
         "system": document.system, "system_title": translated(document.facts.title, visible=True),
@@ -64,7 +67,7 @@ def card(scenario: Scenario, who) -> dict:
         "seed": document.seed, "duration_s": document.duration_s,
         "builtin": scenario.builtin, "mine": not scenario.builtin and access.can_change(who, scenario),
         "visibility": scenario.visibility, "needs": missing(document, who),
-        "recordings": document.recordings(), "config": document.config, "actions": [action.model_dump() for action in document.actions],
+        "recordings": recordings, "config": document.config, "actions": [action.model_dump() for action in document.actions],
         "url": reverse("scenario", args=[scenario.key]),
         "compare_url": f"{reverse('compare-new')}?scenario={scenario.key}",
         "hunt_url": f"{reverse('hunt-new')}?scenario={scenario.key}" if document.facts.actors.properties else None,

@@ -9,6 +9,7 @@ from simulator.browser_engine.links import decoded
 from simulator.browser_engine.studies import computation
 from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, describe_pool
 from tests.in_browser.native import Worker
+from tests.studies.pool_files import NGINX
 
 pytestmark = pytest.mark.slow
 
@@ -118,3 +119,11 @@ def test_a_challenge_has_no_stress_test():
 def test_only_example_traffic_can_be_stated():
     refusal = Worker().ask("POST", "stress-tests/", SMALL | {"pool": POOL, "traffic": {"workers": 12}}, status=400)
     assert refusal["field"] == "traffic"
+
+
+@pytest.mark.slow
+def test_a_scenario_with_several_pools_is_refused_like_any_from_a_proxy_configuration(tmp_path):
+    (tmp_path / "nginx.conf").write_text(NGINX)
+    document = distviz.load_scenario(distviz.read_proxy_config(tmp_path / "nginx.conf")).to_dict()
+    for path, body in (("stress-tests/", {}), ("stress-tests/", {"upstream": "pool-2"}), ("runs/", {}), ("scenarios/check/", {})):
+        assert Worker().ask("POST", path, {"document": document, **body}, status=400)["field"] == "proxy"

@@ -16,6 +16,7 @@ from tests.own_folder import opened
 from tests.python_api import fix_cases, stress_cases
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
 from tests.stack import Stack, Visitor
+from tests.studies import pool_files
 from tests.studies.questions import single
 from tests.terminal.screens import as_json, piped
 
@@ -240,6 +241,18 @@ def test_a_stress_test_is_the_same_from_python_the_terminal_and_rest(subject, th
     assert owner.json(f"{path}results.json") == local.summary
     assert owner.get(f"{path}results.csv").decode() == local.csv()
     assert owner.get(f"{path}report.html").decode() == local.html()
+
+
+@pytest.mark.parametrize("command", ["stress", "fix"])
+@pytest.mark.parametrize("has_log", [False, True])
+def test_several_pools_get_the_local_results(command, has_log, there, tmp_path):
+    (tmp_path / "nginx.conf").write_text(pool_files.NGINX)
+    (tmp_path / "access.csv").write_bytes(pool_files.write_log())
+    traffic = ("--recording", tmp_path / "access.csv") if has_log else ("--rate", "20", "--service-time", "50")
+    flags = ("--proxy-config", tmp_path / "nginx.conf", *traffic, "--tests", "crash", *stress_cases.SMALL_FLAGS)
+    local = as_json(command, *flags, "--jobs", "1")
+    assert local["subject"] == "pools"
+    assert as_json(command, *flags, "--server", there["server"], "--token", there["token"]) == local
 
 
 def test_a_question_has_the_same_answer_on_a_server(there):

@@ -75,3 +75,9 @@ TRAEFIK = """http:
           - url: http://10.0.2.2:80
 """
 DATABASE = "\nlisten db\n    mode tcp\n    bind :5432\n    server a 10.0.3.1:5432\n    server b 10.0.3.2:5432\n"
+
+
+def write_log(requests: int = 600) -> bytes:
+    """Two of three requests are for the pool that NGINX alone would rank second."""
+    rows = (f"{1_700_000_000 + n / 10},GET,{'/admin/users' if n % 3 else '/cart'},{0.02 + n % 7 / 100:.2f},200" for n in range(requests))
+    return "\n".join(["timestamp,method,path,duration_s,status", *rows]).encode()

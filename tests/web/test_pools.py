@@ -2,13 +2,16 @@
 
 import csv
 import io
+from dataclasses import replace
 
 import pytest
 
 import distviz
-from simulator.runs.models import Recording
-from tests.studies.pool_files import NGINX
-from tests.web import stress
+from simulator.runs import access
+from simulator.runs.models import Comparison, Experiment, Recording, Run
+from simulator.studies.stress.pools import composite, plan
+from tests.studies.pool_files import NGINX, write_log
+from tests.web import fixes, stress
 from tests.web.proxy_uploads import CONFIG, LOG, LOG_PREVIEW, PREVIEW, created, file
 from tests.web.stress import post
 from tests.web.test_experiments import steps  # noqa: F401  an autouse fixture
@@ -18,10 +21,19 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 QUICK = {"tests": ["none", "crash"], "seeds": 2, "fault_s": 3}
 
 
-def write_log(requests: int = 600) -> bytes:
-    """Two of three requests are for the pool that the configuration alone would rank second."""
-    rows = (f"{1_700_000_000 + n / 10},GET,{'/admin/users' if n % 3 else '/cart'},{0.02 + n % 7 / 100:.2f},200" for n in range(requests))
-    return "\n".join(["timestamp,method,path,duration_s,status", *rows]).encode()
+def write_sites(count: int) -> str:
+    """No two pools behave the same."""
+    return "\n".join(
+        f"upstream site{n} {{ server 10.0.{n}.1:80; server 10.0.{n}.2:80; server 10.0.{n}.3:80; }}"
+        f"server {{ server_name s{n}.example; location / {{ proxy_pass http://site{n}; proxy_read_timeout {20 + n}s; }} }}"
+        for n in range(count)
+    )
+
+
+def count_calls(monkeypatch, module, name: str) -> list:
+    calls, function = [], getattr(module, name)
+    monkeypatch.setattr(module, name, lambda *arguments: calls.append(arguments) or function(*arguments))
+    return calls
 
 
 def list_uploads(**fields) -> dict:
@@ -71,3 +83,76 @@ def test_each_pool_replays_its_own_recording(visitor):
     assert created(visitor.post(LOG, list_uploads()))["scenario"] == made["scenario"] and Recording.objects.count() == 2
     test = stress.compute(visitor, {"scenario": made["scenario"], **QUICK})
     assert (test["document"]["pools"]["requests"], len(test["stress"]["rows"])) == ([400, 200], 2)
+
+
+def test_the_recordings_of_all_pools_count_for_sharing_and_deletion(visitor, client_of):
+    made = created(visitor.post(LOG, list_uploads()))
+    other, address = Recording.objects.get(rows=200).key, f"/api/scenarios/{made['scenario']}/"
+    assert visitor.get(address).json()["recordings"] == sorted([made["key"], other])
+    assert visitor.patch(f"{LOG}{made['key']}/", {"visibility": "public"}, "application/json").status_code == 200
+    assert visitor.patch(address, {"visibility": "public"}, "application/json").json()["field"] == "confirm"
+    assert visitor.patch(f"{address}?confirm=true", {"visibility": "public"}, "application/json").status_code == 200
+    refusal = post(client_of(), stress.STRESS_TESTS, {"scenario": made["scenario"], **QUICK}).json()
+    assert refusal["field"] == "config.arrivals.recording"
+    stress.start(visitor, {"scenario": made["scenario"], **QUICK})
+    assert visitor.delete(f"{LOG}{other}/").json()["field"] == "confirm"
+
+
+@pytest.mark.proof
+def test_one_patch_and_one_scenario_have_the_fixes_of_all_pools(visitor):
+    key = created(visitor.post(CONFIG, {"file": file(write_sites(2))}))["key"]
+    search = fixes.compute(visitor, {"scenario": key, "traffic": {"rate_per_s": 20, "service_ms": 50, "workers": 4}})
+    address = f"{fixes.FIXES}{search['id']}/"
+    patch = visitor.post(f"{address}patch/", {"file": file(write_sites(2)), "key": "settings"})
+    assert patch.status_code == 200, patch.content
+    removed = "".join(line for line in patch.content.decode().splitlines() if line.startswith("-"))
+    assert "site0" in removed and "site1" in removed
+    narrowed = visitor.post(f"{address}patch/", {"file": file(write_sites(2)), "key": "settings", "upstream": "site1"})
+    assert narrowed.json()["field"] == "upstream"
+    before, after = search["document"], created(post(visitor, f"{address}scenario/", {"key": "settings"}))["document"]
+    assert after["config"] != before["config"] and after["pools"]["others"][0]["config"] != before["pools"]["others"][0]["config"]
+    assert created(post(visitor, f"{address}watch/", {"row": "pool-2.settings", "test": "errors"}))["url"].startswith("/compare/")
+    assert visitor.get(f"{address}results.json").json()["subject"] == "pools"
+    assert visitor.get(f"{address}report.html").status_code == visitor.get(search["url"]).status_code == 200
+
+
+def test_runs_comparisons_and_experiments_store_only_the_first_pool(visitor, scenario):
+    source, grid = {"scenario": scenario["key"]}, {"seeds": 2, "axes": [{"path": "retries.retries", "values": [0, 1]}]}
+    lanes = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
+    run = created(post(visitor, "/api/runs/", source))
+    created(post(visitor, "/api/comparisons/", source | {"lanes": lanes}))
+    created(post(visitor, "/api/experiments/", source | grid))
+    created(post(visitor, "/api/studies/", {"study": "experiment", "document": scenario["document"], "request": grid}))
+    stored = [row.document for model in (Run, Comparison, Experiment) for row in model.objects.all()]
+    assert len(stored) == 6 and not any("pools" in document for document in stored)
+    assert f"?run={run['id']}" not in visitor.get(run["url"]).content.decode(), "the run is no edit of its scenario"
+
+
+def test_a_poll_parses_no_pool_again_and_can_omit_the_scenario(visitor, scenario, monkeypatch):
+    test = stress.start(visitor, {"scenario": scenario["key"], **QUICK})
+    stress.fetch(visitor, test)
+    stress.take_step(test)
+    parsed = count_calls(monkeypatch, composite, "read_pool")
+    polled = visitor.get(f"{stress.STRESS_TESTS}{test['id']}/?document=false").json()
+    assert (parsed, test.keys() - polled.keys(), polled["state"]) == ([], {"document"}, "running")
+
+
+def test_a_visitor_can_test_30_pools(visitor):
+    key = created(visitor.post(CONFIG, {"file": file(write_sites(30))}))["key"]
+    assert len(created(post(visitor, stress.STRESS_TESTS, {"scenario": key}))["stress"]["rows"]) == 30
+
+
+def test_many_pools_get_fewer_seeds_and_too_many_are_refused_before_all_are_planned(visitor, monkeypatch):
+    source = {"scenario": created(visitor.post(CONFIG, {"file": file(write_sites(4))}))["key"], "tests": ["crash"]}
+    budget = access.BUDGETS["visitor"]
+    monkeypatch.setitem(access.BUDGETS, "visitor", replace(budget, experiment_replications=60))
+    row = Experiment.objects.get(pk=created(post(visitor, stress.STRESS_TESTS, source))["id"])
+    assert row.plan["stress"]["runs"] == 4 * (2 + 6 * 2), "two seeds, also at both ends of three guesses"
+    planned = count_calls(monkeypatch, plan, "list_suite")
+    monkeypatch.setitem(access.BUDGETS, "visitor", replace(budget, experiment_replications=10))
+    for route in (stress.STRESS_TESTS, fixes.FIXES):
+        refusal = post(visitor, route, source)
+        assert (refusal.status_code, refusal.json()["field"]) == (413, "upstream")
+    assert len(planned) == 4, "only the first pool, with many seeds and with few"
+    monkeypatch.setitem(access.BUDGETS, "visitor", replace(budget, experiment_requests=100))
+    assert post(visitor, stress.STRESS_TESTS, source).json()["field"] == "upstream"

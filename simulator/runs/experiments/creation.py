@@ -21,7 +21,7 @@ from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.scheduling.admission import check_duration
 from simulator.runs.studies.admission import Fields, admit, allow_events, load_fitting_inputs
-from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document import ScenarioDocument, parse, without_pools
 from simulator.studies.experiment import plan as experiments
 from simulator.studies.experiment.axes import CELLS_AT_MOST, options
 from simulator.studies.experiment.design import LATENCY, design_of
@@ -60,6 +60,7 @@ def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario
 
 def plan_experiment(whole: ScenarioDocument, wanted: Request, who: Who) -> Fields:
     """The fields of the Experiment of a Scenario as it is. Mistake where it is wrong, or more than `who` may ask for."""
+    whole = whole.first_pool()
     refuse_program(whole)
     check_loadable(whole.document())
     plan, requests = web_jobs.call(_planned, whole, dict(wanted), who)  # it checks and estimates every Cell
@@ -77,7 +78,7 @@ def proposed_experiment(document: dict, who: Who) -> dict:
     """What a form begins with; texts are Phrases: {"kind", "axes", "sizing_axes": fewer, for a sizing takes longer, "seeds",
     "first_seed", "duration_s", "warm_up_s", "sizing", "paths": the options that can be axes, "budget", "pace": how fast
     it may go, or None}."""
-    whole = parse(document)
+    whole = parse(without_pools(document))
     refuse_program(whole)
     if not whole.facts.has_experiments:
         experiments.planned(whole, {})  # says why not

@@ -18,7 +18,7 @@ from simulator.studies.single_flight import SingleFlight
 from simulator.advice.imported import calibration_of, import_warnings
 from simulator.rendering.told import said, told, told_reading
 from simulator.runs.scheduling.workers import unattended
-from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document import ScenarioDocument, parse, without_pools
 from simulator.studies.experiment.plan import needs_pilot
 
 PARTLY = 100
@@ -35,7 +35,7 @@ _warnings: SingleFlight[UUID, list] = SingleFlight(64)
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
     """An Experiment as a list shows it."""
-    document, heading = parse(row.document), name_task_study(row)
+    document, heading = parse(without_pools(row.document)), name_task_study(row)
     return redact({
         "id": str(row.pk), "state": row.state, "phase": phase(row), **settings_json(row, document),
         "cells_total": row.cells.count(), "done": row.done, "total": row.total, "compiled": None,

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 
 from django.contrib.auth.base_user import AbstractBaseUser
+from django.db.models import Q
 from django.utils.text import capfirst
 
 from simulator.engine.words import N_
@@ -116,11 +117,12 @@ def _replaying(recording: Recording) -> list[Run | Experiment]:
     if any(other.visibility != Visibility.PRIVATE for other in others):
         return []
     other_owners = {(other.owner_id, other.session_key) for other in others}
+    naming = Q(document__config__icontains=recording.key) | Q(document__pools__icontains=recording.key)
     fields = ("document", "owner", "session_key", "visibility")
     return [
         item
         for kind in (Run, Experiment)
-        for item in kind.objects.filter(document__config__icontains=recording.key).only(*fields)
+        for item in kind.objects.filter(naming).only(*fields)
         if (item.owner_id, item.session_key) not in other_owners
     ]
 
@@ -139,4 +141,4 @@ def _private_names(item: Owned, already: set[str]) -> list[str]:
     rows = Recording.objects.filter(key__in={key for part in with_parts(item) for key in recording_keys(part)} - already)
     shared = rows.exclude(visibility=Visibility.PRIVATE).values("key")
     names = dict(rows.filter(usable_by_owner(item)).values_list("key", "name"))
-    return sorted(names.get(key, key) for key in set(rows.exclude(key__in=shared).values_list("key", flat=True)))
+    return sorted({names.get(key, key) for key in rows.exclude(key__in=shared).values_list("key", flat=True)})

@@ -32,7 +32,7 @@ from simulator.runs.runs.sharing import loans, release, share
 from simulator.runs.write_turns import write_turn
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.checked import checked
-from simulator.scenarios.document import MAX_SEED, ScenarioDocument, ScheduledAction, parse, with_config
+from simulator.scenarios.document import MAX_SEED, ScenarioDocument, ScheduledAction, parse, with_config, without_pools
 from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.size import expected_work
 from simulator.scenarios.stored_documents import parse_stored
@@ -52,7 +52,7 @@ def create_run(document: dict, who: Who, seed: int | None = None, scenario: Scen
                journal: Iterable[dict] = (), visibility: str = Visibility.PRIVATE, older: dict | None = None) -> Run:
     """A new Run of `document`, queued. `journal`: Actions as documents, on top of the Scenario's own. `older`: see Run."""
     needs_create(who)
-    whole = parse(document)
+    whole = parse(without_pools(document))
     refuse_program(whole)
     actions = checked_journal(whole, journal)
     check_journal_length(len(actions), who.budget.journal)
@@ -112,7 +112,7 @@ def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Sce
                       seed: int | None = None, visibility: str = Visibility.PRIVATE) -> Comparison:
     """A Run for each of `lanes` ({"title", "config": what differs}), on the same seed, arrivals and demands."""
     needs_create(who)
-    whole = parse(document)
+    whole = parse(without_pools(document))
     refuse_program(whole)
     if not 2 <= len(lanes) <= MAX_LANES:
         raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=MAX_LANES))

@@ -50,7 +50,7 @@ class CheckedLink:
         link, lane = with_lane(text)
         if title and not link.challenge:
             link = link.model_copy(update={"changes": [*link.changes, (["title"], checked_title(title))]})
-        document = link.document()
+        document = link.document().first_pool()
         refuse_program(document)
         setups = [(linked.title, link.document(number)) for number, linked in enumerate(link.lanes or ())] or [("", document)]
         journals = [checked_journal(setup, link.journal()) for _title, setup in setups]

@@ -21,7 +21,9 @@ from simulator.studies.api_requests import load_requested_study
 from simulator.studies.experiment.study import ExperimentStudy
 from simulator.studies.hunt.study import HuntStudy
 from simulator.studies.registry import AnyTaskStudy
-from simulator.studies.study import Cost, Limits, Refusals, Request, TaskStudy
+from simulator.studies.study import Cost, Limits, Refusals, Request, TaskStudy, TooManyPools
+
+FEWEST_SEEDS = 2
 
 NO_GRID: Fields = {"axes": [], "seeds": 1, "first_seed": 1, "warm_up_s": None, "sizing": None}
 """The fields of every experiment's plan, so that lists can show a TaskStudy."""
@@ -61,10 +63,14 @@ def _plan(kind: type[AnyTaskStudy], document: ScenarioDocument, request: Request
 
 def _fit_budget(make_study: Callable[[Limits], AnyTaskStudy], budget: Budget) -> AnyTaskStudy:
     """A plan that is too large gets smaller limits, as long as that helps."""
-    limits, measure = Limits(), partial(_measure_excess, budget)
-    study = make_study(limits)
+    limits, measure = Limits(runs=budget.experiment_replications), partial(_measure_excess, budget)
+    try:
+        study = make_study(limits)
+    except TooManyPools:
+        limits = limits._replace(seeds=FEWEST_SEEDS)
+        study = make_study(limits)
     while (excess := measure(study.estimate())) > 1:
-        limits = limits._replace(seeds=max(2, int(limits.seeds / excess)), cell_requests=limits.cell_requests / max(excess, 2))
+        limits = limits._replace(seeds=max(FEWEST_SEEDS, int(limits.seeds / excess)), cell_requests=limits.cell_requests / max(excess, 2))
         smaller = make_study(limits)
         if measure(smaller.estimate()) >= excess:
             raise _refuse(study.estimate(), budget, study.refusals)

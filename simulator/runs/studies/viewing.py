@@ -1,7 +1,12 @@
 """Reads a stored study: its results, and the study that is paired with it."""
 
 import json
+from collections.abc import Mapping
+from hashlib import sha256
 from typing import Any, TypeVar, cast
+from uuid import UUID
+
+import orjson
 
 from simulator.engine.words import N_
 from simulator.runs import Forbidden
@@ -11,9 +16,13 @@ from simulator.runs.privacy.redaction import hidden_from, redacted_document
 from simulator.runs.studies.stores.opening import open_store
 from simulator.scenarios.document import parse
 from simulator.studies.registry import AnyTaskStudy
+from simulator.studies.single_flight import SingleFlight
 from simulator.studies.study import TaskResult
 
 KindT = TypeVar("KindT", bound=AnyTaskStudy)
+
+_studies: SingleFlight[tuple[UUID, bytes], AnyTaskStudy] = SingleFlight(4)
+"""Those of several pools. A page polls them, and parsing every pool would take most of each response."""
 
 
 def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tuple[KindT, dict[Any, TaskResult]]:
@@ -21,7 +30,12 @@ def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tu
 
     who: a viewer, whose redacted scenario the study gets. Exports need this, because they do not pass through JSON.
     """
-    study = kind(parse(redacted_document(row, who) if who else row.document), kind.load_plan(row.plan))
+    document = redacted_document(row, who) if who else row.document
+
+    def build() -> KindT:
+        return kind(parse(document), kind.load_plan(row.plan))
+
+    study = cast(KindT, _studies.do(_identify(row, document), build)) if "pools" in document else build()
     return study, open_store(row, study).read_results()
 
 
@@ -42,3 +56,8 @@ def find_counterpart(key: str, conditions: str, who: Who) -> Experiment | None:
     """The viewer's own latest study of this key with these conditions. Sharing one of a pair does not share the other."""
     rows = mine(who, Experiment.objects.filter(plan__kind=key, plan__conditions=conditions))
     return cast(Experiment | None, rows.only("pk").order_by("-created").first())
+
+
+def _identify(row: Experiment, document: Mapping[str, object]) -> tuple[UUID, bytes]:
+    """Viewers who may see different parts of the scenario do not share a study."""
+    return row.pk, sha256(orjson.dumps([row.engine_version, document])).digest()

@@ -60,9 +60,15 @@ class StressTestShape(TaskExperiment):
     """A stress test. It is an experiment with the same id. `colours` has a CSS variable for each row of a strategy."""
 
     stress = StressTable()
-    document = shapes.Free()
+    document = shapes.Free(required=False)
     colours = s.DictField(child=s.CharField())
     counterpart = s.CharField(allow_null=True, help_text=N_("The page of your search for a fix with the same conditions."))
+
+
+class TableParts(s.Serializer):
+    """What a response includes."""
+
+    document = s.BooleanField(default=True, help_text=N_("False omits the scenario, which does not change and can be large."))
 
 
 class StageAtMoment(s.Serializer):
@@ -95,7 +101,7 @@ class SearchShape(TaskExperiment):
     """A search for a fix. It is an experiment with the same id. `counterpart`: the page of your stress test with the same conditions."""
 
     fix = FixTable()
-    document = shapes.Free()
+    document = shapes.Free(required=False)
     counterpart = s.CharField(allow_null=True)
 
 

@@ -95,9 +95,14 @@ def _make_start(kind: Table, summary: str, body: type, shape: type) -> type[Api]
 
 def _make_one(kind: Table, summary: str, shape: type) -> type[Api]:
     class One(Api):
-        @operation(summary, shape)
+        @operation(summary, shape, 400, parameters=[tables.TableParts])
         def get(self, request: Request, id: UUID) -> Response:
-            return Response(show_table(kind, lookup.task_study(kind, id, self.who), self.who))
+            row, wanted = lookup.task_study(kind, id, self.who), tables.TableParts(data=request.query_params.dict())
+            wanted.is_valid(raise_exception=True)
+            table = show_table(kind, row, self.who)
+            if not wanted.validated_data["document"]:
+                del table["document"]
+            return Response(table)
 
     return One
 

@@ -14,6 +14,7 @@ from simulator.runs.privacy.redaction import redact
 from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.revisions import revision_of
 from simulator.runs.shelf import parsed
+from simulator.scenarios.document import without_pools
 from simulator.stage.run_setup import RunSetup, setup_of
 from simulator.web import lookup
 
@@ -78,7 +79,8 @@ def _find_named(request: HttpRequest, who: Who) -> Run | Comparison | None:
 def _has_document_of(made: Run | Comparison, scenario: Scenario) -> bool:
     """A stored document may lack defaults that a run spells out."""
     try:
-        return bool(made.document == scenario.document or made.document == parsed(scenario).document())
+        stored = without_pools(scenario.document)
+        return bool(made.document == stored or made.document == parsed(stored).document())
     except Mistake:
         return False
 

@@ -31,7 +31,7 @@ class PoolsSearch(Composite[Plan, Task, FixResult], FixStudy):
     def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
         """request: a FixRequest."""
         wanted = read_request(request)
-        details = plan_pools(document, wanted, partial(plan_search, inputs=inputs, limits=limits))
+        details = plan_pools(document, wanted, partial(plan_search, inputs=inputs, limits=limits), limits)
         return Plan(
             subject="pools",
             request=wanted.model_dump(mode="json", exclude_unset=True),

@@ -11,7 +11,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase, restored
 from simulator.scenarios.pool_documents import Json, format_key, list_pools, name_pool, read_pool
-from simulator.studies.stress.pools.plan import Details, Member
+from simulator.studies.stress.pools.plan import REFUSALS, Details, Member
 from simulator.studies.stress.verdict.pools.overview import Overview
 from simulator.studies.study import Beat, Performed, PlanT, Stage, TaskResult, TaskStudy, VerdictT
 
@@ -34,6 +34,8 @@ TaskT = TypeVar("TaskT", bound=PoolTask)
 
 class Composite(TaskStudy[PlanT, TaskT, VerdictT]):
     """The details of its plan are those of plan.py. The pools with most traffic are finished first."""
+
+    refusals = REFUSALS
 
     @abstractmethod
     def open_pool(self, document: ScenarioDocument, plan: PlanT) -> TaskStudy[PlanT, TaskT, VerdictT]:

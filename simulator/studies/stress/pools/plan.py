@@ -7,13 +7,24 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake, kept
+from simulator.scenarios.mistake import Mistake, Phrase, kept
 from simulator.scenarios.pool_documents import hash_behaviour, list_pools, read_pool
 from simulator.studies.stress.balancer.faults import list_suite
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.request import Conditions
+from simulator.studies.study import Limits, Refusals, TooManyPools
 
 RequestT = TypeVar("RequestT", bound=Conditions)
+
+REFUSALS = Refusals(
+    requests=N_(
+        "The pools need about {count:,} requests, but your limit is {most:,}. Choose one pool with upstream, or use fewer seeds or tests."
+    ),
+    field="upstream",
+)
+_TOO_MANY = N_(
+    "Your limit of {most:,} runs covers {fitting:,} of the {count:,} pools. Choose one pool with upstream, or use fewer seeds or tests."
+)
 
 
 class Member(TypedDict):
@@ -34,12 +45,13 @@ class Details(TypedDict):
 
 
 def plan_pools(
-    document: ScenarioDocument, request: RequestT, plan_pool: Callable[[ScenarioDocument, RequestT], Mapping[str, object]]
+    document: ScenarioDocument, request: RequestT, plan_pool: Callable[[ScenarioDocument, RequestT], Mapping[str, object]], limits: Limits
 ) -> Details:
     """A pool that cannot be tested does not stop the others. Raises Mistake if none can be, or a test applies to none."""
     first_alike: dict[str, int] = {}
     members, errors, known = [], [], set[str]()
-    for index, pool in enumerate(list_pools(document)):
+    pools = list_pools(document)
+    for index, pool in enumerate(pools):
         member = Member(like=first_alike.setdefault(hash_behaviour(pool), index))
         members.append(member)
         if member["like"] != index:
@@ -52,8 +64,10 @@ def plan_pools(
         except Mistake as error:
             member["refusal"] = kept(error.sentence)
             errors.append(error)
+        if limits.runs is not None and add_up(members, "runs") > limits.runs:
+            raise TooManyPools("upstream", Phrase(_TOO_MANY, count=len(pools), most=limits.runs, fitting=index), status=413)
     if any(not test.actions and test.key not in known for test in request.tests or ()):
-        plan_pool(read_pool(list_pools(document)[0]), request)  # it names the test and lists the others
+        plan_pool(read_pool(pools[0]), request)  # it names the test and lists the others
     if not any("plan" in member for member in members):
         raise errors[0]
     return Details(pools=members)

@@ -25,7 +25,7 @@ class PoolsStudy(Composite[Plan, Task, StressResult], StressStudy):
     def make_plan(cls, document: ScenarioDocument, request: Request, inputs: Inputs, limits: Limits) -> Plan:
         """request: a StressRequest."""
         wanted = read_request(request)
-        details = plan_pools(document, wanted, partial(plan_strategies, inputs=inputs, limits=limits, compares=False))
+        details = plan_pools(document, wanted, partial(plan_strategies, inputs=inputs, limits=limits, compares=False), limits)
         runs, requests = int(add_up(details["pools"], "runs")), add_up(details["pools"], "requests")
         return Plan(
             subject="pools", request=wanted.model_dump(mode="json", exclude_unset=True), runs=runs, requests=requests, details=details
