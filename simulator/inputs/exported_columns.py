@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MAX_NS
 from simulator.engine.words import N_
 from simulator.inputs.exported_facts import add_facts
-from simulator.inputs.exported_fit import imported_fit
+from simulator.inputs.exported_fit import imported_fit, imported_work
 from simulator.inputs.exported_kinds import read_kinds
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.recording import Recording
@@ -21,7 +21,7 @@ def recording_from(raw: object, field: str) -> Recording:
     """A Recording from {"name", "arrival_ns": [...]}. Raises Mistake below `field`.
 
     Optional keys: the columns "demand_ns", "asked", "endpoint", "hashed", "failed" and "kind", the names in "endpoints", "kinds",
-    "fitted" and "facts".
+    "fitted", "work_is" and "facts".
     """
     if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
         raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
@@ -52,6 +52,7 @@ def recording_from(raw: object, field: str) -> Recording:
         hashed=more.get("hashed"),
         endpoints=endpoints,
         fitted=fitted,
+        work_is=imported_work(raw.get("work_is")) if fitted else "",
         failed=more.get("failed"),
         kind=more.get("kind"),
         kinds=read_kinds(raw.get("kinds"), more["kind"], field) if "kind" in more else (),

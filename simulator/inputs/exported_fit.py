@@ -11,7 +11,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.baseline import logged_latencies
 from simulator.scenarios.recordings.by_server import MAX_DISTURBED
 from simulator.scenarios.recordings.fit_notes import SERVER_ERROR
-from simulator.scenarios.recordings.fitted import Explanation, Fitted, Group
+from simulator.scenarios.recordings.fitted import WORKERS_IN_SERVICE_TIMES, Explanation, Fitted, Group
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.recordings.transfer import POINTS
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST
@@ -67,7 +67,12 @@ def exported_fit(recording: Recording) -> dict[str, object]:
         imported_fit(fit, "fitted")
     except Mistake:
         return {}
-    return {"fitted": fit}
+    return {"fitted": fit, "work_is": recording.work_is} if recording.work_is in WORKERS_IN_SERVICE_TIMES else {"fitted": fit}
+
+
+def imported_work(raw: object) -> str:
+    """The source of the service times in untrusted JSON. An export has it only if it affects a verdict."""
+    return str(raw) if raw in WORKERS_IN_SERVICE_TIMES else ""
 
 
 def imported_fit(raw: object, field: str) -> Fitted | None:

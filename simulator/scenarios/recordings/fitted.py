@@ -7,6 +7,9 @@ from pydantic import BaseModel, ConfigDict
 Origin = Literal["given", "log", "guessed"]
 """Where a value comes from: the user or a configuration, evidence in the log, or the best of several fits."""
 
+WORKERS_IN_SERVICE_TIMES = ("fitted", "reconstructed")
+"""These sources of service times subtract the queueing at an assumed number of workers, so that number cannot change alone."""
+
 
 class _Stored(BaseModel):
     model_config = ConfigDict(frozen=True)

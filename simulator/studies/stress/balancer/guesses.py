@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.proxy_origin import Fact
+from simulator.scenarios.recordings.fitted import WORKERS_IN_SERVICE_TIMES
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.traffic_facts import (
     MIN_SERVICE_MS,
@@ -22,8 +23,6 @@ LOWER_RATE, FASTER_SERVICE = 4, 20
 """A still lower rate would leave a run too few requests for a verdict."""
 EVENT_LOOP_WORKERS = 200
 """A server with an event loop or a large thread pool handles about so many requests at once."""
-WORKERS_IN_SERVICE_TIMES = ("fitted", "reconstructed")
-"""These sources of service times subtract the queueing at an assumed number of workers, so that number cannot change alone."""
 
 
 def plan_guesses(document: ScenarioDocument, inputs: Mapping[str, Recording]) -> Guesses | None:
