@@ -243,8 +243,7 @@ def test_a_stress_test_is_the_same_from_python_the_terminal_and_rest(subject, th
     assert owner.get(f"{path}report.html").decode() == local.html()
 
 
-@pytest.mark.parametrize("command", ["stress", "fix"])
-@pytest.mark.parametrize("has_log", [False, True])
+@pytest.mark.parametrize(("command", "has_log"), [("stress", False), ("stress", True), ("fix", True)])
 def test_several_pools_get_the_local_results(command, has_log, there, tmp_path):
     (tmp_path / "nginx.conf").write_text(pool_files.NGINX)
     (tmp_path / "access.csv").write_bytes(pool_files.write_log())

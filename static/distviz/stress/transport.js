@@ -39,9 +39,14 @@ async function follow(fetchAgain, test, show) {
  */
 export function connect(route, sourceName, otherRoute) {
   const fetchAgain = ({ id }) => ask("GET", `${route}${id}/`);
+  // The scenario does not change, and with many pools it is most of a response.
+  const poll = async ({ id, document }) => ({
+    ...(await ask("GET", `${route}${id}/?document=false`)),
+    document,
+  });
   const requestCancellation = ({ id }) => ask("POST", `/api/experiments/${id}/cancel/`);
   return {
-    follow: (test, show) => follow(fetchAgain, test, show),
+    follow: (test, show) => follow(poll, test, show),
 
     /**
      * Starts another one with `request` and opens it. document: another scenario. view: the
