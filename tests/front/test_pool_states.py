@@ -37,9 +37,10 @@ FIXED_POOLS = replace(
     checks=(),
     check_rows=(),
 )
+RATE = Input("rate_per_s", "--rate", 30, 30, 30, False, "30 requests/s")
 WORKERS = Input("workers", "--workers", 4, 2, 200, True, "4 workers")
 GUESSES = {
-    "inputs": (Input("rate_per_s", "--rate", 30, 30, 30, False, "30 requests/s"), WORKERS),
+    "inputs": (RATE, WORKERS),
     "missing_fact": MissingFact("workers", "--workers", ("slow",), "State it with --workers."),
     "caveat": "It is close. State it with --workers.",
 }
@@ -58,6 +59,7 @@ def test_the_last_of_100_pools_opens_with_a_way_back_and_the_whole_goes_on(page:
     expect(page.get_by_role("list", name="Pools that are not tested")).to_have_text("No route uses old.")
     assert page.evaluate("document.documentElement.scrollWidth") == 390
     assert page.locator(".stress-table").bounding_box()["height"] < 844
+    expect(page.locator(".stress-table button:not([tabindex='-1'])")).to_have_count(2)
     find_button(page, POOLS.rows[-1].title).click()
     page.wait_for_url("**/experiments/2/#from=1")
     assert (bodies, cancelled) == ([{"load": 2, "stress_test": "1", "upstream": "pool-100"}], [])
@@ -137,7 +139,8 @@ def test_entering_a_guess_starts_again_with_only_that_number(page: Page, site: S
     assert [body["traffic"] for body in bodies] == [{"workers": 4}]
 
 
-def test_workers_that_a_log_does_not_show_lead_to_its_import(page: Page, site: Site) -> None:
-    open_page(page, site, describe(replace(FINISHED, **GUESSES | {"inputs": (WORKERS,)})))
+@pytest.mark.parametrize("examples", [(), (RATE,)], ids=["all logged", "one pool without requests"])
+def test_workers_that_a_log_does_not_show_lead_to_its_import(page: Page, site: Site, examples: tuple[Input, ...]) -> None:
+    open_page(page, site, describe(replace(FINISHED, **GUESSES | {"inputs": (WORKERS, *examples)})))
     expect(page.locator(".stress-traffic a")).to_have_attribute("href", "/recordings/")
-    expect(page.locator(".stress-traffic input")).to_have_count(0)
+    expect(page.locator(".stress-traffic input")).to_have_count(len(examples))

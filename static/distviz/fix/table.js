@@ -14,11 +14,12 @@ import { findFix, listRowsOf } from "./rows.js";
 export function TableCard({ result, fix, view, changeView, actions, isRunning }) {
   const { tests, rows, measure } = result;
   const outlined = fix ? listRowsOf(result, fix) : [];
-  const renderTitle = (row) => {
+  const renderTitle = (row, tabindex) => {
     if (findFix(result, row.key))
       return html`<button
         type="button"
         class="fix-row"
+        tabindex=${tabindex}
         aria-pressed=${outlined.includes(row)}
         onClick=${() => changeView({ row: row.key, test: "" })}
       >
@@ -26,7 +27,7 @@ export function TableCard({ result, fix, view, changeView, actions, isRunning })
       </button>`;
     if (result.subject !== "pools") return renderName(row);
     const hint = t("Search for a fix in this pool alone");
-    return html`<${PoolTitle} ...${{ row, hint, actions }} />`;
+    return html`<${PoolTitle} ...${{ row, hint, tabindex, actions }} />`;
   };
   return html`<section
     class=${`stress-card stress-results fix-results ${isRunning ? "is-running" : ""}`}

@@ -21,7 +21,7 @@ const CONDITIONS = ["path=/api/*", "server=10.0.1.*", "backend=app", "status!=40
 
 const UNKNOWN = { servers: "", workers: "", strategy: "" };
 
-/** `preview(settings)` is called a moment after a change; `keep(settings, name)` at the end. `titles`: of formats.
+/** `preview(settings)` is called a moment after a change; `keep(settings, name, name of the button)` at the end. `titles`: of formats.
  *  For `settings` and `config`, see import_state.js. */
 export function MappingForm({ look, file, config, titles, strategies, wrong, busy, preview, keep }) {
   const [mapping, setMapping] = useState(look.mapping);
@@ -50,7 +50,7 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
   const stale = !same({ mapping, setup }, asked.current) || !same(mapping, look.mapping);
   const submit = (event) => {
     event.preventDefault();
-    keep(settings, name.trim() || file.name);
+    keep(settings, name.trim() || file.name, event.submitter?.name);
   };
   const shared = { look, mapping, change, wrongAt: (field) => wrong?.field === `mapping.${field}` && withLabels(wrong, "mapping-") };
   return html`<form class="panel stack" noValidate onSubmit=${submit} aria-labelledby="mapping-title">
@@ -64,6 +64,7 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
     <${RowConditions} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
     <button type="submit" class="button primary" disabled=${busy || stale}>${t("Import")}</button>
+    <button type="submit" id="import-stress" name="stress" hidden></button>
     ${stale && !wrong && html`<p class="field-help" role="status">${t("Re-reading the file with these columns…")}</p>`}
   </form>`;
 }

@@ -118,8 +118,8 @@ export class ImportState {
   }
 
   /**
-   * Resolves to the URL of what was created: the recording, or the scenario if there is a
-   * configuration.
+   * Resolves to {key: that of the scenario, url}. The URL is that of the recording, or of the
+   * scenario if there is a configuration.
    */
   async importLog(settings, name, tools) {
     const made = await upload(
@@ -127,16 +127,11 @@ export class ImportState {
       this.#logForm(this.log.peek().file, { ...settings, name }),
       tools,
     );
-    return this.config.peek() ? made.scenario_url : made.url;
+    return { key: made.scenario, url: this.config.peek() ? made.scenario_url : made.url };
   }
 
-  /** Resolves to the {key, url} of the scenario, which replays the log if there is one. */
-  async importConfig(tools) {
-    const log = this.log.peek();
-    if (log) {
-      const made = await upload(this.urls.recordings, this.#logForm(log.file, log.settings), tools);
-      return { key: made.scenario, url: made.scenario_url };
-    }
+  /** Resolves to the {key, url} of the scenario. */
+  importConfig(tools) {
     const { file, only, scenario } = this.config.peek();
     const form = formData({ upstream: only, scenario, file });
     return upload(`${this.urls.recordings}proxy-config/`, form, tools);

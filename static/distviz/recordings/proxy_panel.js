@@ -9,12 +9,16 @@ import { Warnings } from "./reading_note.js";
 
 /**
  * `config`: see import_state.js. `scenarios`: [{key, title}]. `change(part)` previews it again.
- * `create` is null if there is a log, and `stress` while that cannot be read.
+ * `create(name of the button)` is null if there is a log: its form imports both then.
+ * `isWaiting`: the log cannot be read yet.
  */
-export function ProxyPanel({ config, scenarios, busy, change, create, stress }) {
+export function ProxyPanel({ config, scenarios, busy, change, create, isWaiting }) {
   const { report, upstreams, pools } = config;
   const title =
     pools.length > 1 ? t("Directives of {pool}", { pool: pools[0].name }) : t("Directives");
+  // Not a submit button of the log's form itself: as the first, Enter in that form would press it.
+  const stress = () =>
+    create ? create("stress") : document.getElementById("import-stress").click();
   return html`<section class="panel stack proxy-panel" aria-labelledby="proxy-title">
     <h2 id="proxy-title">${t("{product} configuration", { product: report.product_name })}</h2>
     ${upstreams.length > 1 && html`<${Pools} ...${config} />`}
@@ -37,12 +41,12 @@ export function ProxyPanel({ config, scenarios, busy, change, create, stress }) 
       </div>`
     }
     <div class="row">
-      <button type="button" class="button primary" disabled=${busy || !stress} onClick=${stress}>
+      <button type="button" class="button primary" disabled=${busy || isWaiting} onClick=${stress}>
         ${t("Run the stress test")}
       </button>
       ${
         create &&
-        html`<button type="button" class="button" disabled=${busy} onClick=${create}>
+        html`<button type="button" class="button" disabled=${busy} onClick=${() => create("")}>
           ${t("Create a scenario")}
         </button>`
       }

@@ -45,7 +45,10 @@ function Import({ data }) {
     LogPanel.load();
     reading({ name: nameFiles(all) }, (tools) => state.addAll(all, tools));
   };
-  const importConfig = (next) => guarded(t("Importing {name}", { name: config.file.name }), async (tools) => next(await state.importConfig(tools)));
+  const importing = (name, button, work) => guarded(t("Importing {name}", { name }), async (tools) => {
+    const { key, url } = await work(tools);
+    return button === "stress" ? startStressTest({ scenario: key }) : url;
+  });
   const files = [
     log && { file: log.file, kind: t("Log"), remove: () => { state.log.value = null; setWrong(null); } },
     config && { file: config.file, kind: t("Proxy configuration"), remove: () => reading(config.file, (tools) => state.readConfig(null, tools)) },
@@ -64,12 +67,12 @@ function Import({ data }) {
     ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{
       config: { ...config, report: log?.look?.proxy ?? config.report, pools: log?.look?.pools ?? config.pools }, busy, scenarios: data.scenarios,
       change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),
-      stress: log && !log.look ? null : () => importConfig(({ key }) => startStressTest({ scenario: key })),
-      create: log ? null : () => importConfig(({ url }) => url) }} />`}
+      isWaiting: Boolean(log && !log.look),
+      create: log ? null : (button) => importing(config.file.name, button, (tools) => state.importConfig(tools)) }} />`}
     ${log && html`<${Guard} key="log" View=${LogPanel} title=${t("Import settings")} given=${{
       log, config, wrong, busy, titles: data.format_titles, strategies: data.strategies,
       preview: (settings) => reading(log.file, (tools) => state.readLog(settings, tools)),
-      keep: (settings, name) => guarded(t("Importing {name}", { name }), (tools) => state.importLog(settings, name, tools)) }} />`}
+      keep: (settings, name, button) => importing(name, button, (tools) => state.importLog(settings, name, tools)) }} />`}
   </div>`;
 }
 

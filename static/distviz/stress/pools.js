@@ -8,7 +8,7 @@ import { keepUnits } from "./text.js";
  * The heading of a pool's row. hint: where it leads.
  * actions.openPool(key) is false if the reader cannot start anything.
  */
-export function PoolTitle({ row, hint, actions }) {
+export function PoolTitle({ row, hint, tabindex, actions }) {
   const name = html`
     <span class="stress-pool-name" title=${row.title} translate="no">${row.title}</span>${" "}
   `;
@@ -18,6 +18,7 @@ export function PoolTitle({ row, hint, actions }) {
     type="button"
     class="stress-pool"
     title=${hint}
+    tabindex=${tabindex}
     aria-disabled=${actions.busy === "pool"}
     onClick=${() => actions.openPool(row.key)}
   >

@@ -40,8 +40,8 @@ export function TableCard({
     (row) => !row.is_folded || (folded.includes(row) && (isUnfolded || row === selected?.row)),
   );
   const select = (row, column) => changeView({ row: row.key, test: column.key });
-  const renderTitle = (row) =>
-    html`<${RowTitle} ...${{ stress, row, selected, colourOf, actions }} />`;
+  const renderTitle = (row, tabindex) =>
+    html`<${RowTitle} ...${{ stress, row, tabindex, selected, colourOf, actions }} />`;
   const refusal = actions.refusalAt("more");
   return html`<section
     class=${`stress-card stress-results has-${stress.subject} ${isRunning ? "is-running" : ""}`}
@@ -112,10 +112,10 @@ export function TableCard({
   </section>`;
 }
 
-function RowTitle({ stress, row, selected, colourOf, actions }) {
+function RowTitle({ stress, row, tabindex, selected, colourOf, actions }) {
   if (stress.subject === "pools") {
     const hint = t("Compare the strategies of this pool");
-    return html`<${PoolTitle} ...${{ row, hint, actions }} />`;
+    return html`<${PoolTitle} ...${{ row, hint, tabindex, actions }} />`;
   }
   return html`
     <span style=${{ color: isColoured(stress, row, selected) ? colourOf(row.key) : "" }}>
@@ -180,7 +180,10 @@ function useVisibleSelection(table, selected) {
   }, [selected?.row.key, selected?.column.key]);
 }
 
-/** corner: what the rows are. renderTitle(row): its heading. outlined: rows to mark as a whole. */
+/**
+ * corner: what the rows are. outlined: rows to mark as a whole.
+ * renderTitle(row, tabindex): its heading. In a long table, Tab stops only in the current row.
+ */
 export function Table({
   tests,
   rows,
@@ -200,6 +203,7 @@ export function Table({
   const tabStop = rows.includes(selected?.row)
     ? selected
     : { row: outlined[0] ?? rows[0], column: tests[0] };
+  const isLong = rows.length > MANY_ROWS;
   const move = (event, from) => {
     if (!(event.key in MOVES) || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
@@ -224,7 +228,7 @@ export function Table({
       }}
     />
   </td>`;
-  return html`<div class=${`stress-table ${rows.length > MANY_ROWS ? "is-long" : ""}`}>
+  return html`<div class=${`stress-table ${isLong ? "is-long" : ""}`}>
     <table ref=${table} aria-labelledby=${labelledBy} style=${{ "--tests": tests.length }}>
       <thead>
         <tr>
@@ -244,7 +248,7 @@ export function Table({
             key=${row.key}
             class=${outlined.includes(row) ? "is-outlined" : undefined}
           >
-            <th scope="row">${renderTitle(row)}</th>
+            <th scope="row">${renderTitle(row, isLong && row !== tabStop.row ? -1 : 0)}</th>
             ${tests.map((column, x) => renderCell(row, y, column, x))}
             <td class="stress-passes">${emphasizePassed(row)}</td>
           </tr>`,

@@ -17,53 +17,68 @@ export function trimCaveat({ caveat, missing_fact }) {
  * actions.stateTraffic(numbers) is false if the reader cannot start anything.
  */
 export function TrafficCard({ result, label, actions }) {
-  const { inputs = [] } = result;
+  const { inputs = [], missing_fact } = result;
   if (inputs.length === 0) return null;
-  // With a log, only the workers can be a guess, and they belong to its import.
-  const isExample = inputs.some(({ key }) => key !== "workers");
+  // Example traffic begins with its rate. A log leaves only the workers open, which its import sets.
+  const logged = inputs[0].key === "workers" ? inputs[0] : null;
+  const examples = inputs.filter((input) => input !== logged);
   return html`<section class="stress-card stress-traffic" aria-labelledby="stress-traffic">
     <div>
-      <h2 id="stress-traffic">${isExample ? t("Example traffic") : t("Not in the log")}</h2>
-      <${Advice} result=${result} isExample=${isExample} />
+      <h2 id="stress-traffic">${logged ? t("Not in the log") : t("Example traffic")}</h2>
+      <${Advice} result=${result} examples=${examples} />
+      ${
+        logged &&
+        html`<p>
+          ${keepUnits(t("{sentence}.", { sentence: logged.text }))}${" "}
+          <a href="/recordings/">${t("Import the log again with the real number.")}</a>
+        </p>`
+      }
     </div>
     ${
-      isExample && actions.stateTraffic
-        ? html`<${TrafficForm} ...${{ result, label, actions }} />`
-        : html`<ul>${inputs.map(({ text }) => html`<li>${keepUnits(text)}</li>`)}</ul>`
+      examples.length > 0 &&
+      (actions.stateTraffic
+        ? html`<${TrafficForm}
+            inputs=${examples}
+            missing=${missing_fact?.key}
+            ...${{ label, actions }}
+          />`
+        : html`<ul>${examples.map(({ text }) => html`<li>${keepUnits(text)}</li>`)}</ul>`)
     }
   </section>`;
 }
 
-function Advice({ result: { subject, inputs, missing_fact, tests }, isExample }) {
+function Advice({ result: { subject, missing_fact, tests }, examples }) {
   const undecided = tests.filter(({ key }) => missing_fact?.tests.includes(key));
-  const hasGuesses = inputs.some((input) => input.is_guessed);
+  const hasGuesses = examples.some((input) => input.is_guessed);
   return html`<p id="stress-traffic-advice">
     ${
       undecided.length > 0
         ? html`<b>
-            ${t("Enter “{fact}” to settle what is undecided: {tests}.", {
+            ${t("Undecided: {tests}. The number that matters most is “{fact}”.", {
               fact: describeTraffic()[missing_fact.key].label,
               tests: listed(undecided.map(({ title }) => title)),
             })}
           </b>`
-        : hasGuesses && isExample && t("Replace the guesses that you know better.")
+        : hasGuesses && t("Replace a guess if you know the real number.")
     }${" "}
     ${
-      isExample
-        ? subject === "pools" && t("A number applies to each pool without logged requests.")
-        : html`<a href="/recordings/">${t("Import the log again with this number.")}</a>`
+      subject === "pools" &&
+      examples.length > 0 &&
+      t("What you enter applies to each pool without logged requests.")
     }
   </p>`;
 }
 
-function TrafficForm({ result: { inputs, missing_fact }, label, actions }) {
+/** missing: the key of the input that the undecided tests depend on. */
+function TrafficForm({ inputs, missing, label, actions }) {
   const [typed, setTyped] = useState({});
   const refusal = actions.refusalAt("traffic");
   const entered = Object.entries(typed).filter(([, value]) => typeof value === "number");
   const submit = (event) => {
     event.preventDefault();
+    const fields = event.currentTarget.elements;
     if (entered.length > 0) actions.stateTraffic(Object.fromEntries(entered));
-    else event.currentTarget.elements[missing_fact?.key ?? inputs[0].key].focus();
+    else (fields[missing] ?? fields[0]).focus();
   };
   return html`<form onSubmit=${submit}>
     ${inputs.map(
@@ -71,7 +86,7 @@ function TrafficForm({ result: { inputs, missing_fact }, label, actions }) {
         key=${input.key}
         input=${input}
         typed=${typed[input.key]}
-        isMissing=${input.key === missing_fact?.key}
+        isMissing=${input.key === missing}
         change=${(value) => setTyped((before) => ({ ...before, [input.key]: value }))}
       />`,
     )}
