@@ -116,3 +116,10 @@ def test_the_only_server_gets_no_check():
 @pytest.mark.parametrize("key", ["no_passive_checks", "many_fails", "brief_fail_timeout"])
 def test_a_pool_that_keeps_trying_a_dead_host_gets_a_short_connect_timeout(key):
     assert not is_offered(imported("nginx"), key) and is_offered(imported("nginx"), "connect_timeout", key)
+
+
+@pytest.mark.parametrize(("product", "key"), [("nginx", "many_fails"), ("caddy", "tolerant_ejection")])
+def test_errors_are_counted_within_a_time_only_at_a_known_rate(product, key):
+    menu, withheld = sort_remedies(FILES[product])
+    assert key not in menu and withholding.GUESSED_RATE in withheld
+    assert key in sort_remedies(FILES[product], options={"arrivals": {"rate_per_s": 20}})[0]
