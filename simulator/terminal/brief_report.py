@@ -18,7 +18,7 @@ from simulator.terminal.stress_report import STATES, format_legend, write_cells,
 
 MAX_LINES = 25
 FIRST_WARNINGS, MAX_WARNINGS = 1, 8
-POOLS_EXPLAINED, ROUTES_LISTED = 3, 4
+CAUSES_SHOWN, ROUTES_LISTED = 3, 4
 
 
 class Room(NamedTuple):
@@ -47,11 +47,8 @@ def write_brief_stress(page: Page, found: Stress, measure: Measure, room: Room) 
     write_log_lines(page, result.log_lines)
     _write_table(page, found.scenario.document, result, [row for row in result.rows if row.is_offered and not row.is_folded], measure)
     page.section()
-    worst: dict[str, tuple[str, StressCell]] = {}
-    for row, test, cell in sorted(list_own_failures(result), key=lambda failure: _get_share(failure[2])):
-        worst[row.key] = (test.title if row.is_own else f"{row.title}, {test.title}", cell)
-    for place, cell in [worst[row.key] for row in result.rows if row.key in worst][:POOLS_EXPLAINED]:
-        page.item(STATES[cell.state], f"Worst: {place}. {cell.cause}.")
+    for titles, cell in _list_worst(result)[:CAUSES_SHOWN]:
+        page.item(STATES[cell.state], f"Worst: {titles}. {cell.cause}.")
         page.aside(_format_routes(cell) or cell.detail * room.has_extras, indent=2)
     _write_guesses(page, result)
     _write_warnings(page, found.warnings, room)
@@ -66,13 +63,30 @@ def write_brief_search(page: Page, found: FixSearch, fix: Fix | None, room: Room
     _write_table(page, found.scenario.document, result, rows, result.measure)
     diff_lines = _write_fix(page, found, fix) if fix else 0
     page.section()
+    if result.alternative and not fix:
+        page.item(Tone.NOTE, f"The alternative: {_format_changes(result.alternative)}")
     for warning in fix.warnings if fix else ():
         page.item(Tone.WARNING, warning)
-    if fix:
-        page.item(Tone.BAD if fix.remaining else Tone.NOTE, " ".join(filter(None, [fix.remaining, *fix.costs[:1]])))
+    if fix and (fix.remaining or result.subject != "pools"):
+        page.item(
+            Tone.BAD if fix.remaining else Tone.NOTE, " ".join(filter(None, [fix.remaining, *fix.costs[: result.subject != "pools"]]))
+        )
     _write_guesses(page, result)
     _write_warnings(page, found.warnings, room)
     return diff_lines
+
+
+def _list_worst(result: StressResult) -> list[tuple[str, StressCell]]:
+    """The worst cell of each failing pool, after its place. Pools with the same cause share the first one's cell."""
+    worst = {row.key: (test, cell) for row, test, cell in sorted(list_own_failures(result), key=lambda failure: _get_share(failure[2]))}
+    by_cause: dict[tuple[str, str], list[StressRow]] = {}
+    for row in (row for row in result.rows if row.key in worst):
+        test, cell = worst[row.key]
+        by_cause.setdefault((test.title, cell.cause), []).append(row)
+    return [
+        (title if rows[0].is_own else f"{title}, in {rows[0].title}" + f" and {len(rows) - 1} more" * bool(rows[1:]), worst[rows[0].key][1])
+        for (title, _cause), rows in by_cause.items()
+    ]
 
 
 def _belongs_to(row: StressRow, fix: Fix | None) -> bool:
@@ -108,10 +122,14 @@ def _needs_note(result: StressResult | FixResult, row: StressRow) -> bool:
 def _write_fix(page: Page, found: FixSearch, fix: Fix) -> int:
     page.section(name_fix(found, fix) if found.is_confirmed else f"{fix.title}: the best so far, not confirmed")
     if found.result.subject != "pools":
-        page.prose("; ".join(change.title.removesuffix(".") for change in fix.changes) + ".")
+        page.prose(_format_changes(fix))
     before = len(page)
     write_diff(page, found, fix)
     return len(page) - before
+
+
+def _format_changes(fix: Fix) -> str:
+    return "; ".join(change.title.removesuffix(".") for change in fix.changes) + "."
 
 
 def _write_guesses(page: Page, result: StressResult | FixResult) -> None:

@@ -196,7 +196,7 @@ exit codes:
 
         key = self.options["fix"] or found.result.best
         fix = next((fix for fix in found.result.list_choices() if fix.key == key), None)
-        commands = list(self._suggest(found, targets))[: 2 if targets.patch else 1] if found.report and fix else []
+        commands = list(self._suggest_retest(found) if targets.patch and fix else self._suggest(found, targets))[:1] if found.report else []
         diff_lines = write_brief_search(Page(fit_screen(self.screen)), found, fix, Room())
 
         def write(room: Room) -> Page:

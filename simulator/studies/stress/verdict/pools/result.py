@@ -95,7 +95,7 @@ def _list_claims(overview: Overview, found: Found) -> list[str]:
     failing, total = [pool for pool, result in found.items() if result.passed is False], number(len(found))
     if failing:
         row = found[failing[0]].rows[0]
-        first = counted(len(failing), FAIL, all=total)
+        first = counted(len(failing), FAIL, all=total) if len(found) > 1 else Phrase(N_("only one pool could be tested"))
         second = Phrase(N_("{name} passes {passes}"), name=overview.names[failing[0]], passes=row.passes)
         return [Phrase(N_("{first}; {second}"), first=first, second=second), first]
     passing = sum(result.passed is True for result in found.values())
