@@ -15,6 +15,7 @@ from simulator.studies.study import copy_as_json
 from tests.studies.computing import compute_all, compute_stage, plan_study
 from tests.studies.pool_files import CADDY, DATABASE, HAPROXY, NGINX, TRAEFIK
 
+RETRYING_NGINX = NGINX.replace("        proxy_next_upstream off;\n", "").replace(" max_fails=0", "")
 QUICK = {"tests": ["none", "crash"], "seeds": 2, "fault_s": 3}
 
 
@@ -114,10 +115,8 @@ def test_a_cell_opens_a_run_of_its_own_pool(load):
     assert (sum(group.count for group in watched.options.servers), watched.pools) == (2, None)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "text", [NGINX.replace("        proxy_next_upstream off;\n", ""), HAPROXY, CADDY, TRAEFIK], ids=lambda text: text.split()[0]
-)
+@pytest.mark.proof
+@pytest.mark.parametrize("text", [RETRYING_NGINX, HAPROXY, CADDY, TRAEFIK], ids=lambda text: text.split()[0])
 def test_one_patch_gives_every_pool_its_own_fix(load, tmp_path, text):
     request = {"tests": ["none", "unreachable"], "seeds": 2, "fault_s": 15, "locks": ["servers"], "options": {"health.path": "/up"}}
     request["traffic"] = {"rate_per_s": 10, "service_ms": 100, "workers": 4}
