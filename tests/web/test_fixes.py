@@ -105,7 +105,8 @@ def test_a_second_round_starts_from_the_patched_file(visitor, tmp_path: Path):
     (file := tmp_path / "nginx.conf").write_bytes(NGINX)
     subprocess.run(["git", "apply"], input=upload(visitor, f"{own}patch/", NGINX, key=key).content, cwd=tmp_path, check=True)
     saved = post(visitor, f"{own}scenario/", {"key": key}).json()
-    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3})
+    traffic = {"rate_per_s": 100, "service_ms": 50, "workers": 4}  # with guesses, the overload would be undecided
+    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3, "traffic": traffic})
     address, fix = f"{FIXES}{second['id']}/patch/", second["fix"]["fixes"][-1]
     response = upload(visitor, address, file.read_bytes(), key=fix["key"])
     assert response.status_code == 200, response.content
