@@ -32,6 +32,7 @@ class Route(NamedTuple):
 
 _STUDY = "simulator.studies.api_requests.NewStudy"
 _SOURCE = "simulator.studies.stress.api_requests.StressSource"
+_PARTS = "simulator.studies.stress.api_requests.TableParts"
 _POSITION = "simulator.studies.stress.api_requests.StressPosition"
 
 SHARED = (
@@ -66,7 +67,7 @@ SHARED = (
     Route("POST", "challenges/{key}/runs/", "challenge_routes.start", "challenges.api.Beginning", "challenges.Begin", 201),
     Route("POST", "challenges/{key}/judge/", "challenge_routes.judge", "challenges.api.Judge", "challenges.Judging"),
     Route("POST", "stress-tests/", "studies.page_routes.create", "experiments.tables_api.StressTests", _SOURCE, 201),
-    Route("GET", "stress-tests/{id}/", "studies.page_routes.show", "experiments.tables_api.OneStressTest"),
+    Route("GET", "stress-tests/{id}/", "studies.page_routes.show_parts", "experiments.tables_api.OneStressTest", _PARTS),
     Route("POST", "stress-tests/{id}/watch/", "studies.page_routes.watch", "experiments.tables_api.WatchStress", _POSITION, 201),
     Route("GET", "stress-tests/{id}/results.json", "studies.page_routes.export_json", "experiments.tables_api.StressJSON"),
     Route("GET", "stress-tests/{id}/results.csv", "studies.page_routes.export_csv", "experiments.tables_api.StressCSV"),

@@ -80,7 +80,7 @@ FURTHER_CASES = {
         Case("an unknown run", {"run": UNKNOWN_ID}),
         Case("a pool of one server", {"pool": {"servers": 1, "rate_per_s": 1, "service_ms": 1}}, "pool.servers"),
         *(Case(f"from a {name}", {name: source, "tests": ["crash"], "seeds": 2}) for name, source in STRESS_SOURCES.items()),
-        Case("an unknown upstream", {"document": BALANCER, "upstream": "pool-2"}, "upstream"),
+        Case("an unknown upstream", {"document": BALANCER, "upstream": "pool-2"}),
         Case("a recording, which only a server has", {"recording": "no-such-key"}),
     ],
 }

@@ -133,7 +133,7 @@ def test_a_poll_parses_no_pool_again_and_can_omit_the_scenario(visitor, scenario
     stress.fetch(visitor, test)
     stress.take_step(test)
     parsed = count_calls(monkeypatch, composite, "read_pool")
-    polled = visitor.get(f"{stress.STRESS_TESTS}{test['id']}/?document=false").json()
+    polled = visitor.get(f"{stress.STRESS_TESTS}{test['id']}/?document=0").json()
     assert (parsed, test.keys() - polled.keys(), polled["state"]) == ([], {"document"}, "running")
 
 

@@ -16,7 +16,7 @@ from simulator.browser_engine.studies.sources import read_body
 from simulator.engine.clock import S
 from simulator.scenarios.document import with_config
 from simulator.stage.data import JsonObject
-from simulator.studies.stress.api_requests import StressPosition, StressSource
+from simulator.studies.stress.api_requests import StressPosition, StressSource, TableParts
 from simulator.studies.stress.exports.colours import choose_colours
 from simulator.studies.stress.exports.formats import FORMATS
 from simulator.studies.stress.request import read_request
@@ -48,6 +48,12 @@ def show(call: Call) -> JsonObject:
         "document": computation.study.document.document(),
         "colours": choose_colours(result),
     }
+
+
+def show_parts(call: Call) -> JsonObject:
+    """The same with the parts that the query asks for."""
+    table = show(call)
+    return call.read(TableParts).select(table)
 
 
 def list_results(call: Call) -> JsonObject:

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from pydantic import BaseModel, Field
 
 from simulator.engine.words import N_
-from simulator.routes.fields import ExactText, Id, JsonObject, Key, Omittable, Text
+from simulator.routes.fields import ExactText, Id, JsonObject, Key, Omittable, QueryNumber, Text
 from simulator.routes.request import Request
 from simulator.routes.runs import SCENARIO_DOCUMENT
 from simulator.scenarios.mistake import Mistake
@@ -26,7 +26,7 @@ class StressSource(Request):
     fix: Omittable[Id] = Field(None, description=N_("The id of a search for a fix, whose scenario is tested without the fix."))
     pool: Omittable[JsonObject] = None
     traffic: Omittable[JsonObject] = None
-    upstream: Omittable[ExactText] = Field(
+    upstream: Omittable[Text] = Field(
         None, min_length=1, max_length=1000, description=N_("The only pool of the scenario to test: its name, or the key of its row.")
     )
 
@@ -48,6 +48,18 @@ class StressSource(Request):
     def load_other_fields(cls) -> type[BaseModel]:
         """The choices of a stress test."""
         return StressRequest
+
+
+class TableParts(Request):
+    """What a response includes."""
+
+    document: QueryNumber = Field(1, ge=0, le=1, description=N_("0 omits the scenario, which does not change and can be large."))
+
+    example = {"document": 0}
+
+    def select(self, table: JsonObject) -> JsonObject:
+        """Those parts of a whole response."""
+        return {name: value for name, value in table.items() if self.document or name != "document"}
 
 
 class StressPosition(Request):

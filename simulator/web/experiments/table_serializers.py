@@ -65,12 +65,6 @@ class StressTestShape(TaskExperiment):
     counterpart = s.CharField(allow_null=True, help_text=N_("The page of your search for a fix with the same conditions."))
 
 
-class TableParts(s.Serializer):
-    """What a response includes."""
-
-    document = s.BooleanField(default=True, help_text=N_("False omits the scenario, which does not change and can be large."))
-
-
 class StageAtMoment(s.Serializer):
     """The page of a new run or comparison."""
 

@@ -27,7 +27,7 @@ from simulator.studies.fix.exports import page as fix_page
 from simulator.studies.fix.exports.patch import write_patch
 from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import Results
-from simulator.studies.stress.api_requests import StressPosition, StressSource
+from simulator.studies.stress.api_requests import StressPosition, StressSource, TableParts
 from simulator.studies.stress.exports import files as stress_files
 from simulator.studies.stress.exports import page as stress_page
 from simulator.studies.stress.exports.colours import choose_colours
@@ -95,14 +95,10 @@ def _make_start(kind: Table, summary: str, body: type, shape: type) -> type[Api]
 
 def _make_one(kind: Table, summary: str, shape: type) -> type[Api]:
     class One(Api):
-        @operation(summary, shape, 400, parameters=[tables.TableParts])
+        @operation(summary, shape, query=TableParts)
         def get(self, request: Request, id: UUID) -> Response:
-            row, wanted = lookup.task_study(kind, id, self.who), tables.TableParts(data=request.query_params.dict())
-            wanted.is_valid(raise_exception=True)
-            table = show_table(kind, row, self.who)
-            if not wanted.validated_data["document"]:
-                del table["document"]
-            return Response(table)
+            row, wanted = lookup.task_study(kind, id, self.who), read_request(TableParts, request)
+            return Response(wanted.select(show_table(kind, row, self.who)))
 
     return One
 

@@ -41,7 +41,7 @@ export function connect(route, sourceName, otherRoute) {
   const fetchAgain = ({ id }) => ask("GET", `${route}${id}/`);
   // The scenario does not change, and with many pools it is most of a response.
   const poll = async ({ id, document }) => ({
-    ...(await ask("GET", `${route}${id}/?document=false`)),
+    ...(await ask("GET", `${route}${id}/?document=0`)),
     document,
   });
   const requestCancellation = ({ id }) => ask("POST", `/api/experiments/${id}/cancel/`);
