@@ -16,14 +16,25 @@ from simulator.runs.my_work.grouping import retitled
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.revisions import lock, require_revision
-from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document import ScenarioDocument, parse, without_pools
 from simulator.scenarios.library import builtin, builtin_index
+from simulator.scenarios.pool_documents import find_recordings
 from simulator.scenarios.program_replay import refuse_program
 
 
 def parsed(document: Scenario | dict) -> ScenarioDocument:
     """The checked document of a Scenario, or of JSON; Mistake names the field that is wrong."""
     return parse(document.document if isinstance(document, Scenario) else document)
+
+
+def parse_first_pool(scenario: Scenario) -> ScenarioDocument:
+    """`parsed` without the other pools of a proxy, which may be many times as large."""
+    return parse(without_pools(scenario.document))
+
+
+def list_other_recordings(scenario: Scenario) -> list[str]:
+    """The keys of those that its other pools replay."""
+    return find_recordings((scenario.document.get("pools") or {}).get("others", ()))
 
 
 def parsed_scenario(document: dict) -> ScenarioDocument:

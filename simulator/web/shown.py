@@ -24,8 +24,6 @@ from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
 from simulator.stage.systems import chosen_of, nodes_of
 from simulator.runs.runs import timelines
 from simulator.runs.runs.presentation import ownership
-from simulator.scenarios.document import without_pools
-from simulator.scenarios.pool_documents import find_recordings
 from simulator.stage.page_data import Viewer
 from simulator.stage.run_json import comparison_json, system_json
 from simulator.rendering.words import translated
@@ -57,8 +55,8 @@ def system(key: str) -> dict | None:
 
 def card(scenario: Scenario, who) -> dict:
     """A CARD (see pages.py)."""
-    document = shelf.parsed(without_pools(scenario.document))
-    recordings = sorted({*document.recordings(), *find_recordings((scenario.document.get("pools") or {}).get("others", ()))})
+    document = shelf.parse_first_pool(scenario)
+    recordings = sorted({*document.recordings(), *shelf.list_other_recordings(scenario)})
     return redaction.redact({
         "key": scenario.key, **document.told(language()),
         "system": document.system, "system_title": translated(document.facts.title, visible=True),

@@ -13,8 +13,7 @@ from simulator.runs.my_work.grouping import find_base
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.revisions import revision_of
-from simulator.runs.shelf import parsed
-from simulator.scenarios.document import without_pools
+from simulator.runs.shelf import parse_first_pool, parsed
 from simulator.stage.run_setup import RunSetup, setup_of
 from simulator.web import lookup
 
@@ -79,8 +78,7 @@ def _find_named(request: HttpRequest, who: Who) -> Run | Comparison | None:
 def _has_document_of(made: Run | Comparison, scenario: Scenario) -> bool:
     """A stored document may lack defaults that a run spells out."""
     try:
-        stored = without_pools(scenario.document)
-        return bool(made.document == stored or made.document == parsed(stored).document())
+        return bool(made.document == scenario.document or made.document == parse_first_pool(scenario).document())
     except Mistake:
         return False
 
