@@ -66,7 +66,7 @@ class Log:
     split: "SplitLog | None" = None
     source: simulation_inputs.Options | None = None
 
-    def read_for(self, config: ProxyConfig | None) -> "Recording | SplitLog":
+    def _read_for(self, config: ProxyConfig | None) -> "Recording | SplitLog":
         """The requests for a configuration. A log that was read without one is read again if there are pools to tell apart."""
         from simulator.importers.proxies.logged_routes import drop_routes
 

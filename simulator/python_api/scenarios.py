@@ -163,7 +163,7 @@ def load_scenario(
     )
     with user_errors():
         base = None if isinstance(scenario, Log | ProxyConfig) else _base(scenario)
-        requests = log.read_for(proxy_config) if log else None
+        requests = log._read_for(proxy_config) if log else None
         inputs = simulation_inputs.combined(given, base, requests, proxy_config.setup if proxy_config else None)
         if seed is not None or any(pair.startswith("seed=") for pair in pairs):
             inputs = replace(inputs, seed=None)

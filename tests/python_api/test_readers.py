@@ -76,7 +76,7 @@ def test_an_architecture_is_imported_as_in_the_command(read, name, arguments, fl
 @pytest.mark.parametrize(
     ("call", "message"),
     [
-        (lambda: distviz.read_proxy_config("haproxy.cfg"), r"api, images.*Pass upstream=NAME\."),
+        (lambda: distviz.read_proxy_config("haproxy.cfg", "web"), r"api, images.*Pass upstream=NAME\."),
         (lambda: distviz.read_log("nginx.conf"), "looks like a proxy configuration, not a request log"),
         (lambda: distviz.read_log("requests.csv", servers=2.5), "servers must be a positive integer"),
         (lambda: distviz.read_log("requests.csv", proxy_config="nginx.conf"), r"the result of read_proxy_config\(\)"),

@@ -55,7 +55,7 @@ async function listEntry(entry) {
 
 /** GNU tar's entry "L" holds a path of any length for the entry after it. */
 function writeMember(path, file) {
-  return [...writeEntry("L", new Blob([path, "\0"])), ...writeEntry("0", file)];
+  return [...writeEntry("L", new Blob([path, "\u0000"])), ...writeEntry("0", file)];
 }
 
 function writeEntry(type, content) {
@@ -68,7 +68,7 @@ function writeEntry(type, content) {
   write(156, type);
   write(257, "ustar  ");
   const checksum = header.reduce((sum, byte) => sum + byte, 0);
-  write(148, `${octal(checksum, 6)}\0`);
+  write(148, `${octal(checksum, 6)}\u0000`);
   const paddingBytes = (BLOCK_BYTES - (content.size % BLOCK_BYTES)) % BLOCK_BYTES;
   return [header, content, new Uint8Array(paddingBytes)];
 }
