@@ -4,8 +4,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from simulator.judges.objective import Objective
 from simulator.python_api.fix_results import FixSearch
 from simulator.python_api.stress_results import Stress, list_own_failures
+from simulator.reports.sentences import shortlist
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import counted
 from simulator.studies.fix.verdict.model import SETTINGS, Fix, FixResult
@@ -50,8 +52,9 @@ def write_brief_stress(page: Page, found: Stress, measure: Measure, room: Room) 
     for titles, cell in _list_worst(result)[:CAUSES_SHOWN]:
         page.item(STATES[cell.state], f"Worst: {titles}. {cell.cause}.")
         page.aside(_format_routes(cell) or cell.detail * room.has_extras, indent=2)
+    page.items(Tone.BAD, _list_failing_routes(result))
     _write_guesses(page, result)
-    _write_warnings(page, found.warnings, room)
+    _write_warnings(page, found, room)
 
 
 def write_brief_search(page: Page, found: FixSearch, fix: Fix | None, room: Room) -> int:
@@ -67,12 +70,10 @@ def write_brief_search(page: Page, found: FixSearch, fix: Fix | None, room: Room
         page.item(Tone.NOTE, f"The alternative: {_format_changes(result.alternative)}")
     for warning in fix.warnings if fix else ():
         page.item(Tone.WARNING, warning)
-    if fix and (fix.remaining or result.subject != "pools"):
-        page.item(
-            Tone.BAD if fix.remaining else Tone.NOTE, " ".join(filter(None, [fix.remaining, *fix.costs[: result.subject != "pools"]]))
-        )
+    if fix and (outcome := _format_outcome(result, fix)):
+        page.item(Tone.BAD if fix.remaining else Tone.NOTE, outcome)
     _write_guesses(page, result)
-    _write_warnings(page, found.warnings, room)
+    _write_warnings(page, found, room)
     return diff_lines
 
 
@@ -89,18 +90,32 @@ def _list_worst(result: StressResult) -> list[tuple[str, StressCell]]:
     ]
 
 
+def _list_failing_routes(result: StressResult) -> list[str]:
+    """One line on the cells that fail although their share meets the SLO, or none."""
+    budget = Objective.model_validate(result.slo.objective).error_budget if result.slo else 0
+    places = [
+        f"{route.title} in {test.title} ({route.values[FAILED_OR_LATE].text})"
+        for _row, test, cell in list_own_failures(result)
+        for route in cell.routes
+        if route.state == "fail" and _get_share(cell) <= budget
+    ]
+    return [f"Hidden in the average: {shortlist(places, ROUTES_LISTED)}."] if places else []
+
+
 def _belongs_to(row: StressRow, fix: Fix | None) -> bool:
     """Whether it is the user's setup, or shows that fix. With more servers, some pools still change only their settings."""
     pool, _dot, key = row.key.rpartition(".")
     return row.is_own or (fix is not None and (key == fix.key or bool(pool and key == SETTINGS)))
 
 
-def _write_warnings(page: Page, warnings: Sequence[str], room: Room) -> None:
+def _write_warnings(page: Page, found: Stress | FixSearch, room: Room) -> None:
     """And where the rest is."""
-    page.items(Tone.WARNING, warnings[: room.warnings])
-    hidden = len(warnings[room.warnings :])
+    page.items(Tone.WARNING, found.warnings[: room.warnings])
+    hidden = len(found.warnings[room.warnings :])
     more = f"{counted(hidden, 'more warning')}, all" if hidden else "All"
-    page.item(Tone.NOTE, f"{more} causes and assumptions: add -v 2.")
+    page.item(
+        Tone.NOTE, f"{more} causes and assumptions: add -v 2." + " One pool alone: --upstream NAME." * (found.result.subject == "pools")
+    )
 
 
 def _write_table(
@@ -121,11 +136,19 @@ def _needs_note(result: StressResult | FixResult, row: StressRow) -> bool:
 
 def _write_fix(page: Page, found: FixSearch, fix: Fix) -> int:
     page.section(name_fix(found, fix) if found.is_confirmed else f"{fix.title}: the best so far, not confirmed")
-    if found.result.subject != "pools":
+    if found.result.subject == "pools":
+        page.items(Tone.NOTE, [change.title for change in fix.changes])
+    else:
         page.prose(_format_changes(fix))
     before = len(page)
     write_diff(page, found, fix)
     return len(page) - before
+
+
+def _format_outcome(result: FixResult, fix: Fix) -> str:
+    """What still fails, and the worst harm, which is the first of a pool's costs."""
+    harm = "" if result.subject == "pools" else "".join(fix.costs[:1])
+    return f"{fix.remaining} {harm}".strip()
 
 
 def _format_changes(fix: Fix) -> str:

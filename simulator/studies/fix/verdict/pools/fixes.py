@@ -41,7 +41,7 @@ def _join(overview: Overview, found: Found, key: str, letter: str) -> Fix:
     return Fix(
         key,
         Phrase(N_("Fix {letter}"), letter=letter),
-        tuple(_name_change(change, pool, overview.names[pool]) for pool, fix in fixes.items() for change in fix.changes),
+        tuple(_merge_changes(overview, fixes)),
         {format_key(pool): dict(fix.config) for pool, fix in fixes.items()},
         tuple(line for pool, fix in fixes.items() for line in _list_lines(fix, overview.names[pool])),
         overview.merge_sentences({pool: fix.warnings for pool, fix in fixes.items()}),
@@ -52,8 +52,16 @@ def _join(overview: Overview, found: Found, key: str, letter: str) -> Fix:
     )
 
 
-def _name_change(change: Change, pool: int, name: str) -> Change:
-    return replace(change, key=f"{format_key(pool)}.{change.key}", title=Phrase(N_("{lanes}: {warning}"), lanes=name, warning=change.title))
+def _merge_changes(overview: Overview, fixes: Mapping[int, Fix]) -> Iterator[Change]:
+    """A change that several pools get is listed once, with the reason of the first."""
+    alike: dict[str, dict[int, Change]] = {}
+    for pool, fix in fixes.items():
+        for change in fix.changes:
+            alike.setdefault(change.title, {})[pool] = change
+    for by_pool in alike.values():
+        pool, change = next(iter(by_pool.items()))
+        title = Phrase(N_("{lanes}: {warning}"), lanes=overview.list_names([*by_pool]), warning=change.title)
+        yield replace(change, key=f"{format_key(pool)}.{change.key}", title=title)
 
 
 def _list_lines(fix: Fix, name: str) -> Iterator[DiffLine]:

@@ -94,9 +94,9 @@ def _list_claims(overview: Overview, found: Found) -> list[str]:
     """Clauses for the headline, the fullest first."""
     failing, total = [pool for pool, result in found.items() if result.passed is False], number(len(found))
     if failing:
-        row = found[failing[0]].rows[0]
+        worst = min(failing, key=lambda pool: found[pool].rows[0].passed)
         first = counted(len(failing), FAIL, all=total) if len(found) > 1 else Phrase(N_("only one pool could be tested"))
-        second = Phrase(N_("{name} passes {passes}"), name=overview.names[failing[0]], passes=row.passes)
+        second = Phrase(N_("{name} passes only {passes}"), name=overview.names[worst], passes=found[worst].rows[0].passes)
         return [Phrase(N_("{first}; {second}"), first=first, second=second), first]
     passing = sum(result.passed is True for result in found.values())
     if passing == len(found):
