@@ -91,8 +91,11 @@ def list_rows(document: ScenarioDocument, request: StressRequest, product: str, 
     rows = [PlannedRow(key=OWN, kind=str(own["name"]), strategy=own, directive="", availability="offered", is_folded=False)]
     if has_one_server(document):  # every strategy would choose it
         return rows
+    if not compares:
+        alike = (kind for kind, (_directive, strategy) in OFFERS.get(product, {}).items() if strategy.items() <= own.items())
+        return [rows[0] | {"kind": next(alike, rows[0]["kind"])}]
     taken: set[str] = set()
-    for row in _list_candidates(document, request, product) if compares else ():
+    for row in _list_candidates(document, request, product):
         if row["key"] in taken or (whole := _complete(document, row["strategy"])) is None:
             continue
         taken.add(row["key"])

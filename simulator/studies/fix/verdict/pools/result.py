@@ -30,7 +30,7 @@ from simulator.studies.stress.verdict.tables import build_tables
 _TITLES = {SETTINGS: N_("{name} with new settings"), SERVERS: N_("{name} with more servers")}
 _IMPROVES = (N_("one change improves {pools} of {all} pools"), N_("{count} changes improve {pools} of {all} pools"))
 _STILL = (N_("{count} still fails a test"), N_("{count} still fail a test"))
-_BASIS = N_("Each pool was searched by itself. Each cell pools at least {count} runs.")
+_BASIS = N_("Each pool was searched by itself. Each cell has at least {count} runs.")
 
 
 def describe_pools(start: FixResult, overview: Overview, found: Found) -> FixResult:

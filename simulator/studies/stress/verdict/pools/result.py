@@ -31,7 +31,7 @@ from simulator.studies.stress.verdict.tables import build_tables
 
 Found = Mapping[int, StressResult]
 FAIL = (N_("{count} of {all} pools fails a test"), N_("{count} of {all} pools fail a test"))
-_BASIS = N_("{pools}, each with your setup. Each cell pools at least {count} runs.")
+_BASIS = N_("{pools}, each with your setup. Each cell has at least {count} runs.")
 
 
 def describe_pools(overview: Overview, found: Found, request: Mapping[str, JsonValue]) -> StressResult:
