@@ -108,6 +108,10 @@ def test_new_lines_move_away_from_a_secret_within_their_block():
     assert diff == "@@ -5,2 +5,3 @@\n location / {\n+  proxy_connect_timeout 250ms;\n   proxy_pass http://shop;\n"
 
 
+def test_a_line_of_keywords_may_be_below_a_change():
+    assert " stats enable" in patch_text("backend shop\n  balance first\n  stats enable\n  server a a:80\n", "least connections")
+
+
 def test_a_balancing_method_never_moves_below_keepalive():
     assert "line 2" in refusal("upstream shop {\n  server a:80;  # hunter2\n  keepalive 8;  # hunter2\n}\n")
 
@@ -146,6 +150,14 @@ def test_a_new_server_does_not_copy_a_secret():
         "reverse_proxy {$SHOP:shop:80} unix//run/shop.sock {",
         'shop: {service: shop, middlewares: ["retry@file"], rule: "Host(`shop.example`) && PathPrefix(`/api`)"}',
         "middlewares: [headers, hdr]",
+        "stats enable",
+        "stats refresh 5s",
+        "redirect scheme https code 301 if !{ ssl_fc }",
+        "errorfile 503 /etc/haproxy/errors/503.http",
+        "ssl_protocols TLSv1.2 TLSv1.3;",
+        "auth_basic off;",
+        "tls_insecure_skip_verify",
+        "protocol: TCP",
         "[[http.services.shop.loadBalancer.servers]]",
         '"connectTimeout": "0.25s",',
     ],
@@ -168,6 +180,10 @@ def test_ordinary_lines_are_harmless(line):
         "proxy_pass http://shop; set $a open;",
         '{"name":"shop","password":"open"}',
         "swordfish",
+        "stats enable swordfish",
+        "stats realm swordfish",
+        "auth_basic swordfish;",
+        "user swordfish",
         "import site swordfish",
         "lb_retry_match header X-Id swordfish",
         "string_match: {prefix: swordfish}",

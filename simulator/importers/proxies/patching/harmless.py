@@ -18,10 +18,12 @@ _SETTINGS = re.compile(
     r"limit_(?:req|conn)\w{0,10}|(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)_(?:pass|next_upstream\w{0,10}|http_version|buffer\w{0,10}|"
     r"redirect|cache|cache_(?:valid|use_stale)|index|ssl_(?:name|protocols|trusted_certificate))|"
     r"http_[0-9]{3}|\w{1,20}_temp_path|server_tokens|"
+    r"error_page|default_type|charset|expires|gzip_(?:types|proxied)|(?:proxy|fastcgi|uwsgi|grpc)_(?:hide_header|ignore_headers)|"
     # HAProxy
     r"global|defaults|frontend|backend|bind|mode|balance|hash_(?:type|balance_factor)|(?:no_)?option|retry_on|(?:default|use)_backend|log|"
     r"default_server|server_template|maxconn|fullconn|http_reuse|cookie|stick|stick_table|compression|nbthread|monitor_uri|acl_\w{1,40}_path(?:_beg|_end)?|"
     r"http_request_(?:disable_l7_retry|allow|deny|redirect_scheme)|src|ssl_fc|path_(?:beg|end)|http_check_(?:expect_status|send_meth|connect)|"
+    r"errorfile|chroot|pidfile|http_(?:request|response)_del_header|"
     # Caddy
     r"reverse_proxy|php_fastcgi|to|handle|handle_path|route|transport|lb_(?:policy|retries|retry_match)|fallback|encode|versions|method|"
     r"health_(?:uri|path|port|status|passes)|@\w{1,40}_path|unhealthy_\w{1,20}|tls_(?:server_name|trusted_ca_certs)|"
@@ -33,6 +35,23 @@ _SETTINGS = re.compile(
     r"retriable_status_codes|consecutive_\w{1,30}|(?:min|max)imum_ring_size|table_size|codec_type|zone|region"
 )
 """Settings whose values are never credentials, in snake case."""
+_KEYWORDS = re.compile(
+    # NGINX
+    r"ssl_protocols(?: (?:SSL|TLS)v[123](?:\.[123])?)+|use (?:epoll|kqueue)|(?:allow|deny|satisfy) (?:all|any)|"
+    r"(?:auth_basic|auth_request|ssl_session_tickets|\w{1,10}_pass_request_(?:headers|body)) (?:on|off)|"
+    # HAProxy
+    r"stats (?:enable|hide-version|show-(?:legends|node|modules|desc)|refresh [0-9]{1,5}m?s?|admin if (?:TRUE|LOCALHOST))|"
+    r"daemon|master-worker|(?:en|dis)abled|transparent|(?:user|group) (?:haproxy|nginx|www-data|nobody)|"
+    r"(?:http|tcp)-check (?:disable-on-404|send-state|connect)|tcp-request (?:connection|content|session) (?:accept|reject)|"
+    r"redirect scheme https(?: code 30[1278])?(?: (?:if|unless) ssl_fc| if| unless)?|load-server-state-from-file (?:global|local|none)|"
+    # Caddy
+    r"file_server(?: browse)?|templates|abort|metrics|local_certs|(?:skip_log|log_skip)|tls(?: internal)?|tls_insecure_skip_verify|"
+    r"verbose_logs|buffer_(?:requests|responses)|health_follow_redirects|trusted_proxies(?: static)? private_ranges|admin off|"
+    r"format (?:json|console)|output (?:stdout|stderr|discard)|auto_https disable_(?:redirects|certs)|"
+    # Envoy
+    r"health_status: (?:(?:UN)?HEALTHY|DRAINING|DEGRADED)|protocol: (?:TCP|UDP)"
+)
+"""Whole statements without a free value, which would otherwise look like a password or like its label."""
 _SECRET_OPTIONS = re.compile(r"agent-send|tcp-md5sig|hmac_key|hdr|body|expression|(?:headers?|query|vars)(?:_?regexp)?", re.I)
 """Where one of those settings can take a credential after all."""
 _ARGUMENT = re.compile(r"[\w./:-]*:[0-9]{2,5}")
@@ -110,6 +129,8 @@ def _is_harmless_code(code: str) -> bool:
 
 def _is_harmless_statement(statement: str) -> bool:
     words = [word for word in _WORD.findall(statement) if word not in ("-", ":", "<<:", "---")]
+    if _KEYWORDS.fullmatch(" ".join(words)):
+        return True
     if not all(map(_is_plain, words)):
         return False
     if words in ([], ["if", _ANY_VARIABLE]) or _is_header(statement.strip(), words):
