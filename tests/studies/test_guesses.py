@@ -12,7 +12,7 @@ from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.verdict.guesses import find_missing_fact
 from simulator.studies.stress.verdict.model import StressTest
-from tests.importers.proxies.test_example_traffic import import_pool
+from tests.importers.proxies.reading import import_pool
 from tests.studies.computing import compute_all, plan_study
 from tests.studies.stress_tables import compute, plan_details, pool
 

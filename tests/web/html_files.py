@@ -23,3 +23,9 @@ def segments_of(page: str, lane: int = 0) -> list[dict]:
         found.append(msgpack.unpackb(block[4 : 4 + length]))
         block = block[4 + length :]
     return found
+
+
+def unpacked(answer) -> str:
+    """The full body of a response, including the compressed content of an HTML export."""
+    text = b"".join(answer.streaming_content).decode() if answer.streaming else answer.content.decode()
+    return text + json.dumps(content_of(text)["languages"], ensure_ascii=False) if BLOCK.search(text) else text

@@ -16,8 +16,8 @@ from simulator.scenarios.document import parse
 from tests.importers.proxies.named_files import FILES, MARKER, load
 from tests.web import fixes, stress
 from tests.web.conftest import who_of
+from tests.web.html_files import unpacked
 from tests.web.stress import post
-from tests.web.test_redaction import unpacked
 
 pytestmark = pytest.mark.django_db
 

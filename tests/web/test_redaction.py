@@ -11,7 +11,7 @@ from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.runs.exports import import_document
 from simulator.runs.shelf import set_visibility
 from tests.web.conftest import store, who_of
-from tests.web.html_files import BLOCK, content_of
+from tests.web.html_files import unpacked
 from tests.web.socket_viewer import watch_run
 
 LOG, OWNER = "Payments of ACME", "maria.secret"
@@ -61,12 +61,6 @@ def ways(run, comparison) -> list[str]:
 def secrets_in(text: str) -> list[str]:
     """The private names of the owner, the log and the scenario that appear in `text`."""
     return [word for word in (LOG, OWNER, "payments-of-acme") if word in text]
-
-
-def unpacked(answer) -> str:
-    """The full body of a response, including the compressed content of an HTML export."""
-    text = b"".join(answer.streaming_content).decode() if answer.streaming else answer.content.decode()
-    return text + json.dumps(content_of(text)["languages"], ensure_ascii=False) if BLOCK.search(text) else text
 
 
 def test_sharing_private_recording_needs_confirmation(owner, replaying):

@@ -5,7 +5,7 @@ import pytest
 from simulator.runs.models import Experiment, Recording
 from simulator.runs.scheduling import task_queue
 from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, describe_pool
-from tests.importers.proxies.test_example_traffic import import_pool
+from tests.importers.proxies.reading import import_pool
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.proxy_uploads import with_log
 from tests.web.stress import POOL, STRESS_TESTS, compute, post, start

@@ -29,6 +29,15 @@ def applied(text, base=None, upstream=None):
     return parse(proxies.apply(read(text, upstream), base or scenario()))
 
 
+def write_nginx(*servers):
+    lines = "".join(f"    server 10.0.0.{number}:80 {words};\n" for number, words in enumerate(servers, 1))
+    return f"upstream app {{\n{lines}}}\nserver {{\n    location / {{\n        proxy_pass http://app;\n    }}\n}}\n"
+
+
+def import_pool(*servers):
+    return parse(proxies.apply(read(write_nginx(*servers)), None))
+
+
 def import_without_cookie(text, base=None):
     """A scenario as releases stored it that assumed no clients for sticky sessions."""
     with patch("simulator.importers.proxies.scenario.assume_clients", return_value=0):

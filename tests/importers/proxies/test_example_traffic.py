@@ -3,23 +3,13 @@
 import pytest
 
 import distviz
-from simulator.importers import proxies
 from simulator.inputs.errors import InputError
 from simulator.inputs.simulation_inputs import Options, read_inputs
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.pool_documents import list_pools
 from simulator.scenarios.traffic_facts import find_guesses, read_facts, state_traffic
-from tests.importers.proxies.reading import read
-
-
-def write_nginx(*servers):
-    lines = "".join(f"    server 10.0.0.{number}:80 {words};\n" for number, words in enumerate(servers, 1))
-    return f"upstream app {{\n{lines}}}\nserver {{\n    location / {{\n        proxy_pass http://app;\n    }}\n}}\n"
-
-
-def import_pool(*servers):
-    return parse(proxies.apply(read(write_nginx(*servers)), None))
+from tests.importers.proxies.reading import import_pool, write_nginx
 
 
 @pytest.mark.parametrize(

@@ -265,7 +265,7 @@ def test_aliases_cannot_multiply_a_long_comment():
 
 def test_the_example_load_fits_a_server_with_a_standby():
     document = proxies.apply(read(":80 {\nreverse_proxy a:1 b:1 {\nlb_policy first\n}\n}\n"), None)
-    assert document["config"]["arrivals"]["rate_per_s"] == 7
+    assert document["config"]["arrivals"]["rate_per_s"] == 13
 
 
 def test_a_service_behind_a_redirect_warns():

@@ -12,9 +12,9 @@ Syntax = Literal["v2", "v3", ""]
 OPEN = Test[str](is_open=True)
 """The subjects are "host", "path", "method", "?KEY" for all values of a query parameter, and "=KEY" for its first."""
 
-_STRING = r"""`[^`]*+`|"(?:[^"\\]|\\.)*+\""""
-_TOKEN = re.compile(rf"\s*+(?:(&&|\|\||[!()])|(\w++)\s*+\(((?:\s|,|{_STRING})*+)\)|\S)")
-_VARIABLE = re.compile(r"(?<!\\[pPx])\{\s*+[A-Za-z_][\w-]*+\s*+(?::((?:[^{}]|\{[^{}]*+\})*+))?\}")
+_STRING = r"""`[^`]*+`|"(?>[^"\\]|\\.)*+\""""
+_TOKEN = re.compile(rf"\s*+(?:(&&|\|\||[!()])|(\w++)\s*+\(((?>\s|,|{_STRING})*+)\)|\S)")
+_VARIABLE = re.compile(r"(?<!\\[pPx])\{\s*+[A-Za-z_][\w-]*+\s*+(?::((?>[^{}]|\{[^{}]*+\})*+))?\}")
 _ONLY_V2, _ONLY_V3 = ("hostheader", "headers", "headersregexp"), ("header", "headerregexp", "pathregexp", "queryregexp")
 _MAX_NESTING = 40
 
