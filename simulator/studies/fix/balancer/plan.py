@@ -5,6 +5,7 @@ from math import ceil, floor
 from typing import NotRequired, TypedDict
 
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.traffic_facts import find_guesses
 from simulator.studies.fix.balancer.checks import build_condition, choose_frame, is_check
 from simulator.studies.fix.locks import check_locks
 from simulator.studies.fix.plan import PlanOf
@@ -25,6 +26,8 @@ RANGED_CANDIDATES = 3
 """So many are usually run across the range of the guesses, the user's setup included."""
 SHARES = {"screen": 1 / 200, "search": 1 / 75, "confirm": 1 / 16}
 """The requests of a candidate in one test, as a share of those in a cell of a stress test, which has far fewer cells."""
+GUESSED_REQUESTS = 200_000
+"""With guessed traffic, the shares are of this number."""
 LATE_LIMITS = {"screen": 9, "search": 15}
 """A shortened fault still lasts this many late limits, and seconds. Otherwise no check or timeout would have the time to act."""
 MAX_SEARCH_SEEDS, MIN_CHECK_SEEDS = 3, 3
@@ -51,7 +54,8 @@ def plan_search(document: ScenarioDocument, request: FixRequest, inputs: Inputs,
     suite = plan_strategies(document, stress.model_copy(update={"tests": None}), inputs, limits) if stress.tests else tested
     check_locks(request.locks, KINDS, document.options)
     details, run_requests = tested["details"], max(1.0, suite["requests"] / suite["runs"])
-    fault_s, affordable = details["fault_s"], {phase: share * limits.cell_requests / run_requests for phase, share in SHARES.items()}
+    cell_requests = min(limits.cell_requests, GUESSED_REQUESTS) if find_guesses(document) else limits.cell_requests
+    fault_s, affordable = details["fault_s"], {phase: share * cell_requests / run_requests for phase, share in SHARES.items()}
     check_seeds = request.seeds or min(details["seeds"], max(MIN_CHECK_SEEDS, floor(affordable["confirm"])))
     confirming_runs = CONFIRMED_TESTS * details["seeds"] + CONFIRMED_CHECKS * check_seeds
     confirming_runs += RANGED_CANDIDATES * len(list_extremes(details)) * len(suite["details"]["tests"]) * MIN_CHECK_SEEDS

@@ -117,7 +117,7 @@ def plan_strategies(
         return expected_work(cell, cell.deeds(), inputs)
 
     limits = limits._replace(seeds=min(limits.seeds, ONE_SERVER_SEEDS)) if has_one_server(document) else limits
-    timing = choose_timing(config, document.duration_s, late_ms, request, limits, lambda fault_s: count_requests(CALM, fault_s))
+    timing = choose_timing(document, late_ms, request, limits, lambda fault_s: count_requests(CALM, fault_s))
     details.update({"fault_s": timing.fault_s, "wanted_s": timing.wanted_s, "seeds": timing.seeds})
     details["is_shortened"] = request.fault_s is None and timing.fault_s < timing.wanted_s
     if not compares:

@@ -1,9 +1,12 @@
 """How long a load balancer's faults and runs last, and how many seeds they get."""
 
 from collections.abc import Callable
-from math import ceil, floor, log10
+from math import ceil, floor, inf, log10
 from typing import NamedTuple
 
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.traffic_facts import find_guesses
+from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.study import Limits
 from simulator.systems.load_balancer.config import Config
@@ -18,6 +21,8 @@ REACTION_MARGIN, LATE_LIMITS = 1.25, 10
 """A fault lasts this multiple of the setup's reaction time, and of the time after which a request is late."""
 MIN_REQUESTS = 2000
 """In a run. With fewer, 1 % of them would be mostly noise."""
+GUESSED_RUN_REQUESTS, GUESSED_CELL_REQUESTS = 8000, 24_000
+"""Guessed traffic is not worth large runs. A slow timeout stretches a run only to the first number, and seeds fill a cell to the second."""
 
 
 class Timing(NamedTuple):
@@ -45,16 +50,19 @@ def follows_schedule(config: Config) -> bool:
 
 
 def choose_timing(
-    config: Config, duration_s: float, late_ms: float, request: StressRequest, limits: Limits, count_requests: Callable[[float], float]
+    document: ScenarioDocument, late_ms: float, request: StressRequest, limits: Limits, count_requests: Callable[[float], float]
 ) -> Timing:
-    """duration_s: the scenario's. count_requests(fault_s): those in the largest run."""
-    per_fault_s = count_requests(MIN_FAULT_S) / MIN_FAULT_S
-    needs_s = [MIN_FAULT_S, REACTION_MARGIN * find_reaction_s(config), LATE_LIMITS * late_ms / 1000, MIN_REQUESTS / max(per_fault_s, 1e-9)]
+    """count_requests(fault_s): those in the largest run."""
+    config = get_balancer(document)
+    per_fault_s = max(count_requests(MIN_FAULT_S) / MIN_FAULT_S, 1e-9)
+    run_requests, cell_requests = (GUESSED_RUN_REQUESTS, GUESSED_CELL_REQUESTS) if find_guesses(document) else (inf, inf)
+    reacting_s = min(REACTION_MARGIN * find_reaction_s(config), run_requests / per_fault_s)
+    needs_s = [MIN_FAULT_S, reacting_s, LATE_LIMITS * late_ms / 1000, MIN_REQUESTS / per_fault_s]
     if follows_schedule(config):
-        needs_s.append(duration_s * STEPS_DURING / STEPS)
+        needs_s.append(document.duration_s * STEPS_DURING / STEPS)
     wanted_s = min(MAX_FAULT_S, ROUND_S * ceil(max(needs_s) / ROUND_S))
     fault_s = request.fault_s or shorten(wanted_s, limits.cell_requests / MIN_SEEDS / max(count_requests(wanted_s), 1))
-    affordable = floor(limits.cell_requests / max(count_requests(fault_s), 1))
+    affordable = floor(min(limits.cell_requests, cell_requests) / max(count_requests(fault_s), 1))
     return Timing(fault_s, wanted_s, request.seeds or max(MIN_SEEDS, min(limits.seeds, affordable)))
 
 
