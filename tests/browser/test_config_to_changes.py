@@ -28,7 +28,7 @@ def test_configuration_and_log_to_changed_lines(page):
     page.locator(".proxy-panel summary").click()
     expect(page.get_by_role("row", name=re.compile(r"proxy_read_timeout 7s.* used"))).to_be_visible()
     expect(page.get_by_label("Current strategy")).to_be_hidden()
-    expect(page.get_by_text("No scenario or log shows")).to_be_hidden()
+    expect(page.get_by_text("server capacities are examples")).to_be_hidden()
     page.get_by_label("Workers per server").fill("1")
     page.get_by_role("button", name="Import", exact=True).click()
 

@@ -4,11 +4,13 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.importers.proxies.report import warnings_of
+from simulator.importers.proxies.selection import is_local
 from simulator.scenarios.document import with_config
 from simulator.studies.fix.balancer import shapes
-from simulator.studies.fix.balancer.checks import OF_HTTP
+from simulator.studies.fix.balancer.checks import DEAD_HOST, OF_HTTP
 from simulator.studies.stress.balancer.faults import Window, list_actions
 from simulator.studies.stress.balancer.shape import has_one_server, is_single_point_of_failure, is_tcp
+from simulator.studies.stress.verdict.balancer.names import describe_size
 from tests.studies.fix_searches import find, set_up
 from tests.studies.pool_shapes import ONE_SERVER, TCP, import_text, write_one_server
 from tests.studies.stress_tables import compute, plan_details, pool
@@ -130,3 +132,43 @@ def test_connections_to_a_primary_are_not_moved(lines):
 def test_only_a_proxys_own_total_timeout_is_raised(product, is_offered):
     slow = pool(0.01, 1, service={"law": "deterministic", "mean_ms": 20_000}, **({} if is_offered else {"timeout_ms": 15_000}))
     assert ("total_timeout" in list_settings(import_text(write_one_server(product), slow))[0]) == is_offered
+
+
+def import_servers(*servers, scenario=None):
+    upstream = "".join(f"server {server}; " for server in servers)
+    return import_text(f"upstream app {{ {upstream}}} server {{ location / {{ proxy_pass http://app; }} }}", scenario)
+
+
+def test_local_addresses_are_recognised_as_each_product_writes_them():
+    local = ["127.0.0.2:80", "http://localhost/a", "[::1]:80", "::1", ":8080", "ipv4@127.0.0.1:80"]
+    sockets = ["unix:/run/a.sock", "http://unix:/run/a.sock:/", "unix//run/a.sock", "unix+h2c//a", "unix@a.sock", "/run/a.sock", "abns@a"]
+    remote = ["192.0.2.1:80", "unix:80", "localhost.example.org", "[2001:db8::1]:80", "{$APP}:80", "$app", "http://web/localhost", ""]
+    assert [address for address in (*local, *sockets, *remote) if not is_local(address)] == remote
+
+
+@pytest.mark.parametrize("product", ONE_SERVER)
+def test_a_local_server_becomes_unreachable_only_on_request(product):
+    document = import_text(write_one_server(product, "127.0.0.1:80"))
+    assert "unreachable" not in [test["key"] for test in plan_details(document)["tests"]]
+    assert [test["key"] for test in plan_details(document, tests=["unreachable"])["tests"]] == ["unreachable"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("other", "has_scenario", "is_remote"), [("unix:/a", False, False), ("192.0.2.1", False, True), ("unix:/a", True, True)]
+)
+def test_only_a_host_that_can_be_lost_gets_a_connect_timeout(other, has_scenario, is_remote):
+    settings, tests, _withheld = list_settings(import_servers("127.0.0.1:81", other, scenario=pool(10, 2) if has_scenario else None))
+    assert ["connect_timeout" in settings, DEAD_HOST in tests, "unreachable" in tests] == [is_remote] * 3
+
+
+def test_backups_are_counted_apart():
+    size = describe_size(import_servers("a", "b", "c backup", "d down").options)
+    assert str(size) == "2 servers and 1 backup"
+
+
+def test_a_slow_timeout_stretches_only_runs_whose_traffic_is_known():
+    text = write_one_server("haproxy") + "  timeout server 2h\n"
+    guessed, known = plan_details(import_text(text)), plan_details(import_text(text, pool(13, 1)))
+    assert (guessed["fault_s"], guessed["seeds"], guessed["is_shortened"]) == (270, 3, False)
+    assert (known["fault_s"], known["seeds"]) == (1800, 4)

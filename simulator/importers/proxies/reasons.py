@@ -168,14 +168,8 @@ REASONS = {
         "approximated", N_("The scenario has only the active servers. Each backup or disabled server gets the capacity of its neighbour.")
     ),
     "patched": Reason("used", N_("This is the file with the patch of a fix applied. Line numbers are those from before the patch.")),
-    "example_traffic": Reason(
-        "approximated",
-        N_(
-            "No scenario or log shows the traffic, so it and the server capacities are examples. "
-            "Add a log, or state --rate, --service-time and --workers."
-        ),
-        True,
-    ),
+    "example_traffic": Reason("approximated", N_("The traffic and the server capacities are examples. Add a log for the real ones."), True),
+    "local_servers": Reason("used", N_("All servers are on the proxy's own host, so “Unreachable” is tested only if you select it.")),
     "random_ring": Reason(
         "approximated",
         N_("The servers have random points on the hash ring. With a log that has the hash key, they get the same points as in NGINX."),

@@ -21,6 +21,7 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
 from simulator.importers.proxies.returning_clients import assume_clients
 from simulator.importers.proxies.route_settings import limit_timeout
+from simulator.importers.proxies.selection import is_local
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.parts.balancing.strategies import strategies
 from simulator.scenarios.checked import checked, loaded
@@ -54,7 +55,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
             "scenario",
             Phrase(N_("A proxy configuration applies only to load balancer scenarios, not to {system}."), system=document.system),
         )
-    findings = [finding("traffic", "example_traffic")] if scenario is None else []
+    findings = _describe_example(setup) if scenario is None else []
     if not old.sources.population or (document.proxy and document.proxy.assumes_clients(old.sources.population)):
         count = assume_clients(setup, old, recording)
         old = old.model_copy(update={"sources": old.sources.model_copy(update={"population": count})})
@@ -98,6 +99,13 @@ def combine(old: Config, derived: Derived, clients: Clients, has_actions: bool, 
 def config_of(options: Mapping[str, object]) -> Config:
     """Load balancer options, validated. Raises Mistake."""
     return checked(Config, loaded(dict(options)), "config")
+
+
+def _describe_example(setup: ProxySetup) -> list[Finding]:
+    """With a log or a scenario, loopback addresses may stand for remote servers, as on a test bench."""
+    addresses = setup.selection.addresses
+    local = [finding("servers", "local_servers")] if addresses and all(map(is_local, addresses)) else []
+    return [finding("traffic", "example_traffic"), *local]
 
 
 def _choose_routes(

@@ -19,6 +19,8 @@ DataPath = tuple[str | int, ...]
 """The keys and indices that lead to a value: its file, its YAML document, and on within that."""
 _NAMES_LISTED = 30
 _URL = re.compile(r"^[a-z0-9]+://(?:.*@)?([^/?]+).*", re.I | re.S)
+_SOCKET = re.compile(r"/|(?:[a-z0-9]+://)?(?:unix(?:\+h2c)?(?::?/|@)|abns@)", re.I)
+_PORT = re.compile(r"(?<!:):[\d-]+$")
 
 
 class Layout(NamedTuple):
@@ -112,6 +114,17 @@ def is_ip_address(host: str) -> bool:
 def may_hide_servers(host: str) -> bool:
     """Whether a server's host is a name that DNS or a load balancer can give to several machines."""
     return host.lower() not in ("", "localhost") and not is_ip_address(host)
+
+
+def is_local(address: str) -> bool:
+    """Whether a server's address, as any product writes it, is a Unix socket or on the proxy's own host."""
+    if _SOCKET.match(address):
+        return True
+    authority = _URL.sub(r"\1", address).rpartition("@")[2].partition("/")[0]  # HAProxy has prefixes such as ipv4@
+    host = _PORT.sub("", authority).strip("[]").lower()
+    if is_ip_address(host):
+        return ipaddress.ip_address(host).is_loopback
+    return host == "localhost" or (authority.startswith(":") and not host)
 
 
 def choose(names: Sequence[str], wanted: str | None, likely: Collection[str] = ()) -> str:

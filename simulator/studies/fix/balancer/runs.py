@@ -25,7 +25,7 @@ from simulator.studies.stress.balancer.faults import SERVER_FAULTS, SPIKE, list_
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CellScenario
 from simulator.studies.stress.balancer.routes import list_missed
-from simulator.studies.stress.balancer.shape import is_tcp
+from simulator.studies.stress.balancer.shape import has_local_servers, is_tcp
 from simulator.studies.stress.request import read_request
 from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest, list_given_actions, select_tests
 from simulator.systems.load_balancer.comparison import service_time_ms
@@ -136,7 +136,12 @@ def _measure_scale(
         is_site=bool(document.proxy or logs),
         usual_rate_per_s=pilot["rate_per_s"],
         health_path=find_health_path(document, logs),
+        can_lose_host=not has_local_servers(document) or any(_loses_host(document, test) for test in tests),
     )
+
+
+def _loses_host(document: ScenarioDocument, test: PlannedTest) -> bool:
+    return "unreachable" in (test["key"], *(action.kind for action in list_given_actions(document, test)))
 
 
 def _adopt(document: ScenarioDocument, scenario: CellScenario) -> ScenarioDocument:

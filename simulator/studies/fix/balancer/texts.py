@@ -25,7 +25,7 @@ from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer import conditions
 from simulator.studies.stress.verdict.balancer.grid import Grid
-from simulator.studies.stress.verdict.balancer.names import SERVERS, describe_tests
+from simulator.studies.stress.verdict.balancer.names import SERVERS, describe_size, describe_tests
 from simulator.studies.stress.verdict.balancer.one_server import explain_weakness, name_weakness
 from simulator.studies.stress.verdict.balancer.verdict import IGNORED_WEIGHTS
 from simulator.studies.stress.verdict.guesses import describe_inputs, format_fact
@@ -96,7 +96,7 @@ def describe_setup(document: ScenarioDocument, plan: BalancerPlan, setup: Balanc
 def describe_candidate(document: ScenarioDocument, setup: BalancerSetup, applied: Applied) -> CandidateTexts:
     """Without remedies, it is the user's setup."""
     config, added = applied.config.model_dump(mode="json"), sum(remedy.added for remedy in applied.remedies)
-    size = counted(sum(applied.config.active_counts().values()), SERVERS)
+    size = describe_size(applied.config)
     if not applied.remedies:
         return CandidateTexts(config, (), (), size)
     changes = tuple(Change(item.key, item.kind, Phrase(item.title or item.phrase, **item.values)) for item in applied.remedies)

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from operator import itemgetter
 
 from simulator.engine.words import N_
-from simulator.reports.sentences import counted, enumerated, listed
+from simulator.reports.sentences import counted, enumerated, joined, listed
 from simulator.reports.units import number
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.fix.search.evidence import ORIGINAL, Evidence, Score
@@ -22,6 +23,8 @@ NOTICEABLE = 0.002
 """Less extra load than this share of the requests is not mentioned."""
 UNCONFIRMED = N_("This fix is not confirmed: it has had only the search's own runs, and may have needless or harmful changes.")
 WORSE = N_("Worse than your setup: {harm}.")
+HARMLESS = N_("No test and none of {count} further checks gets worse by more than noise plus 0.5 percentage points.")
+LARGEST_RISE = N_("The largest rise is in “{test}”, from {before} to {after}.")
 REMAINING = (N_("It still fails {tests}."), N_("It still fails {count} tests: {tests}."))
 
 
@@ -106,10 +109,21 @@ def _list_shares(sheet: Sheet, candidate: Candidate, tests: Sequence[int]) -> st
     return listed(Phrase(N_("{test} ({share})"), test=sheet.quote(test), share=reasons[test]) for test in tests)
 
 
-def _summarise_harm(sheet: Sheet, entry: Entry) -> Phrase:
+def _summarise_harm(sheet: Sheet, entry: Entry) -> str:
     if harms := sheet.list_harm(entry):
         return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(sheet.quote(harm.test) for harm in harms))
-    return Phrase(N_("No test gets worse, nor does any of {count} further checks."), count=number(len(sheet.evidence.checks)))
+    return joined(Phrase(HARMLESS, count=number(len(sheet.evidence.checks))), _name_largest_rise(sheet, entry))
+
+
+def _name_largest_rise(sheet: Sheet, entry: Entry) -> str:
+    """A rise within the tolerance is no harm, but the table shows it."""
+    rises = []
+    for test in (*sheet.evidence.table, *sheet.evidence.undecided):
+        before, after = (sheet.evidence.find("confirm", row, test) for row in (ORIGINAL, entry.candidate))
+        if before and after and after.share > before.share and sheet.format(after) != sheet.format(before):
+            rise = Phrase(LARGEST_RISE, test=sheet.name(test), before=sheet.format(before), after=sheet.format(after))
+            rises.append((after.share - before.share, rise))
+    return max(rises, key=itemgetter(0))[1] if rises else ""
 
 
 def _list_costs(sheet: Sheet, entry: Entry) -> Iterator[str]:

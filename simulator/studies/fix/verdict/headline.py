@@ -24,6 +24,10 @@ SMALLEST = (
     N_("The smallest fix found among {candidates} candidates, confirmed on {seeds} runs of each test that the search did not use."),
     N_("The smallest fixes found among {candidates} candidates, confirmed on {seeds} runs of each test that the search did not use."),
 )
+NONE_BETTER = (
+    N_("The only candidate was no better than your setup, or did harm elsewhere."),
+    N_("None of {candidates} candidates was better than your setup without doing harm elsewhere."),
+)
 OUT_OF_REACH = N_("Nothing that was found meets the SLO even without a fault, so check the SLO against your service times.")
 BOTH = N_("{first}; {second}")
 
@@ -61,13 +65,10 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
     """How far the verdict reaches, and where a fix does harm."""
     values = {"candidates": number(sheet.evidence.count_candidates()), "seeds": number(seeds)}
     if not fixes:
-        is_passed = sheet.list_passed(own) == sheet.evidence.goals
-        passed = N_("Each test had {seeds} runs. Another fault, or a larger one, may still break it.")
-        searched = N_("None of {candidates} candidates was better than your setup without doing harm elsewhere.")
-        template = (
-            passed if is_passed else searched if sheet.evidence.setup["menu"] else N_("No remedy applies that is not locked or withheld.")
-        )
-        return Phrase(template, **values)
+        if sheet.list_passed(own) == sheet.evidence.goals:
+            return Phrase(N_("Each test had {seeds} runs. Another fault, or a larger one, may still break it."), **values)
+        tried = sheet.evidence.count_candidates()
+        return counted(tried, NONE_BETTER, **values) if tried else Phrase(N_("No remedy applies that is not locked or withheld."))
     template = N_("Fix {letter} is worse than your setup: {harm}.")
     # Only a search of an earlier release has such a fix.
     warnings = [Phrase(template, letter=fix.letter, harm=sheet.describe_harm(harm)) for fix in fixes for harm in sheet.list_harm(fix)[:1]]
@@ -97,7 +98,8 @@ def name_restrictions(result: FixResult) -> str:
     locks = [lock.title for lock in result.locks if lock.is_chosen]
     rows = [row for row in result.rows if row.key not in (SERVERS, ALTERNATIVE)]
     is_open = all(any(cell.state not in ("pass", "undecided") for cell in row.cells) for row in rows)
-    withheld = [permission.title for permission in result.permissions if is_open and not permission.is_chosen]
+    missing = [permission for permission in result.permissions if is_open and not permission.is_chosen]
+    withheld = [Phrase(N_("{permission} (allow: {key})"), permission=permission.title, key=permission.key) for permission in missing]
     return joined(
         Phrase(N_("Locked: {items}."), items=enumerated(locks)) if locks else "",
         Phrase(N_("Not tried, because you have not allowed it: {items}."), items=enumerated(withheld)) if withheld else "",
@@ -144,7 +146,7 @@ def _claim_no_fix(sheet: Sheet, alternative: Entry | None) -> Phrase:
     if not sheet.texts.weakness:
         return Phrase(N_("no fix was found that makes nothing worse") if alternative else N_("no fix was found"))
     if alternative is None:
-        return Phrase(N_("no setting that was tried helps"))
+        return Phrase(N_("no setting that was tried helps") if sheet.evidence.count_candidates() else N_("there is no setting to try"))
     return Phrase(N_("a trade-off helps in “{test}”"), test=sheet.name(find_most_improved(sheet, alternative)))
 
 

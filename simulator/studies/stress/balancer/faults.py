@@ -9,7 +9,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.studies.stress.balancer.shape import has_one_server, is_tcp
+from simulator.studies.stress.balancer.shape import has_local_servers, has_one_server, is_tcp
 from simulator.studies.stress.suite import NO_FAULT, OWN, Parameter, PlannedTest, SuiteTest
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST, Config
 
@@ -133,7 +133,7 @@ def list_actions(key: str, params: Mapping[str, float], config: Config, victims:
 
 def _adapt(test: SuiteTest, document: ScenarioDocument) -> SuiteTest:
     """To the shape of the pool."""
-    if test.key == "errors" and is_tcp(document):
+    if (test.key == "errors" and is_tcp(document)) or (test.key == "unreachable" and has_local_servers(document)):
         return replace(test, is_default=False)
     if test.key == DEPLOY and has_one_server(document):
         return replace(test, reason=RESTART_REASON, params=(*test.params, RESTART))

@@ -1,4 +1,4 @@
-"""The shapes of a pool that need other tests, rows or remedies: a single server, and TCP instead of HTTP."""
+"""The shapes of a pool that need other tests, rows or remedies: a single server, local servers, and TCP instead of HTTP."""
 
 from simulator.scenarios.document import ScenarioDocument
 from simulator.studies.stress.balancer.options import get_balancer
@@ -18,6 +18,11 @@ def is_single_point_of_failure(document: ScenarioDocument) -> bool:
     """Whether it is known to have one server. A host name may stand for several, as that of a Kubernetes Service does."""
     origin = document.proxy
     return has_one_server(document) and not (origin and any(map(origin.reports, UNCOUNTED)))
+
+
+def has_local_servers(document: ScenarioDocument) -> bool:
+    """Whether all servers are on the proxy's host, so that none can become unreachable."""
+    return document.proxy is not None and document.proxy.reports("local_servers")
 
 
 def is_tcp(document: ScenarioDocument) -> bool:

@@ -19,7 +19,7 @@ NAMES: dict[Fact, str] = {
 }
 WORKERS = (N_("{count} worker per server"), N_("{count} workers per server"))
 UNDECIDED = (N_("{tests} is undecided."), N_("{tests} are undecided."))
-WITH_UNDECIDED = (N_("{claim}; one more is undecided"), N_("{claim}; {count} more are undecided"))
+WITH_UNDECIDED = (N_("{claim}; one more test is undecided"), N_("{claim}; {count} more tests are undecided"))
 DEPENDS = N_("Passing depends on {fact}, which is a guess: state it with {flag}.")
 DEPENDS_MOST = N_("Passing depends on guesses, most of all on {fact}: state it with {flag}.")
 ALL_UNDECIDED = N_("there is no verdict, because every test depends on a guess")

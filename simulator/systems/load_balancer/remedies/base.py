@@ -32,6 +32,7 @@ class Scale:
     knows_times, knows_workers: whether those are facts. A timeout or a limit from a made-up value could cripple a real service.
     is_site: the scenario comes from a configuration or a log, so the real traffic has more than it shows. usual_rate_per_s: without a peak.
     health_path: what a new HTTP health check requests. knows_methods: false for a log without HTTP methods.
+    can_lose_host: false if all servers are local, so that a connection is accepted or refused at once.
     """
 
     late_ms: float = 1000
@@ -46,6 +47,7 @@ class Scale:
     is_site: bool = False
     usual_rate_per_s: float = 0
     health_path: str = ""
+    can_lose_host: bool = True
 
 
 @dataclass(frozen=True, slots=True)

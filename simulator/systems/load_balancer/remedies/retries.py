@@ -53,7 +53,7 @@ def moves_clients(before: Config, after: Config) -> bool:
 
 def has_long_connect_timeout(config: Config, scale: Scale) -> bool:
     """Whether a request that tries a dead host waits for longer than it has to."""
-    return (config.retries.connect_timeout_ms or inf) > _choose_connect_timeout(scale)
+    return scale.can_lose_host and (config.retries.connect_timeout_ms or inf) > _choose_connect_timeout(scale)
 
 
 def _list_repeated(config: Config) -> set[object]:

@@ -35,6 +35,11 @@ VICTIMS = {
     "slow": (N_("the slow server"), N_("the group of slow servers")),
     "errors": (N_("the failing server"), N_("the group of failing servers")),
 }
+UNNOTICED = N_("No retry, health check or ejection in this setup reacts to HTTP {status}.")
+CHECKS_PASS = N_(
+    "No retry or ejection in this setup reacts to HTTP {status}. "
+    "The health checks are assumed to keep passing: set health.sees_errors if they would fail too."
+)
 FAILING_FAST = ("crash", "errors")
 
 
@@ -146,9 +151,9 @@ def _name_setting(grid: Grid, cell: Judged, fault: ServerFault) -> str:
     if fault.key == "errors":
         status = fault.status
         is_ejected = config.outliers.on and status in config.outliers.statuses
-        is_noticed = status in retries.statuses or is_ejected or (config.health.on and config.health.sees_errors)
-        unnoticed = Phrase(N_("No retry, health check or ejection in this setup reacts to HTTP {status}."), status=str(status))
-        return "" if is_noticed else unnoticed
+        has_http_checks = config.health.on and not config.health.connect_only
+        is_noticed = status in retries.statuses or is_ejected or (has_http_checks and config.health.sees_errors)
+        return "" if is_noticed else Phrase(CHECKS_PASS if has_http_checks else UNNOTICED, status=str(status))
     if fault.key not in ("hang", "unreachable"):
         return ""
     connect_ms = retries.connect_timeout_ms if fault.key == "unreachable" else None

@@ -6,7 +6,7 @@ from simulator.advice.warnings import scenario_warnings
 from simulator.engine.words import N_
 from simulator.reports.assumptions import conditions
 from simulator.reports.result import Result
-from simulator.reports.sentences import counted, joined
+from simulator.reports.sentences import joined
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase, restored
 from simulator.studies.question.wording import significant
@@ -17,7 +17,7 @@ from simulator.studies.stress.balancer.timing import STEPS, STEPS_DURING, find_r
 from simulator.studies.stress.suite import OWN
 from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
-from simulator.studies.stress.verdict.balancer.names import SERVERS, mention_row
+from simulator.studies.stress.verdict.balancer.names import describe_size, mention_row
 from simulator.studies.stress.verdict.balancer.traffic import name_victims
 from simulator.studies.stress.verdict.guesses import describe_inputs
 from simulator.studies.stress.verdict.routes import describe_longer_limits
@@ -25,7 +25,7 @@ from simulator.studies.stress.verdict.routes import describe_longer_limits
 
 def write_basis(grid: Grid) -> str:
     """The line below the table."""
-    details, servers = grid.details, counted(sum(group.count for group in grid.config.servers), SERVERS)
+    details, servers = grid.details, describe_size(grid.config)
     runs = Phrase(
         N_("Each cell pools {count} runs of {time}, in which the fault lasts {fault}; all rows get the same requests."),
         count=number(details["seeds"]),

@@ -22,10 +22,20 @@ from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.model import StressTest
 from simulator.studies.stress.verdict.tables import describe_test
+from simulator.systems.load_balancer.config import Config
 
 PROPER_NAMES = ("Caddy", "HAProxy", "Maglev", "NGINX", "Prequal", "Traefik")
 SERVERS = (N_("{count} server"), N_("{count} servers"))
+BACKUPS = (N_("{servers} and {count} backup"), N_("{servers} and {count} backups"))
 ACTIONS = (N_("{count} action"), N_("{count} actions"))
+
+
+def describe_size(config: Config) -> Phrase:
+    """The servers of a pool. Backups are counted apart, and disabled servers not at all."""
+    active = config.active_counts()
+    backups = sum(group.count for index, group in enumerate(config.servers) if group.backup and not (group.disabled or index in active))
+    servers = counted(sum(active.values()), SERVERS)
+    return counted(backups, BACKUPS, servers=servers) if backups else servers
 
 
 def name_row(grid: Grid, row: int) -> Phrase:

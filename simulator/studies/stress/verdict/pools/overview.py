@@ -11,7 +11,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.shape import has_one_server, is_single_point_of_failure
-from simulator.studies.stress.verdict.balancer.names import SERVERS
+from simulator.studies.stress.verdict.balancer.names import describe_size
 from simulator.studies.stress.verdict.measures import format_share
 from simulator.studies.stress.verdict.model import Input, MissingFact, Slo, StressCell, StressRow, StressTest
 
@@ -46,7 +46,7 @@ class Overview:
 
     def annotate(self, pool: int) -> str:
         """Its servers, and its share of the log."""
-        servers = counted(sum(group.count for group in get_balancer(self.tested[pool]).servers), SERVERS)
+        servers = describe_size(get_balancer(self.tested[pool]))
         requests = self.document.pools.requests if self.document.pools else []
         if not any(requests[pool:][:1]) or not self.tested[pool].recordings():
             return Phrase(N_("{servers}, example traffic"), servers=servers) if any(requests) else servers
