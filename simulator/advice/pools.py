@@ -14,6 +14,7 @@ _UNUSED = (
     N_("{count} pools are not tested, because no route uses them: {names}."),
 )
 _UNREAD = N_("{name} could not be read, and is not tested. {cause}")
+_NO_SERVERS = N_("{name} is not tested. {cause}")
 _ONE_OF_SEVERAL = N_("This is {name}, one of {count} pools in use. A stress test covers them all.")
 
 
@@ -26,15 +27,16 @@ def warn_of_pools(document: ScenarioDocument) -> Iterator[Phrase]:
 
 
 def warn_of_skipped(document: ScenarioDocument) -> Iterator[Phrase]:
-    """The pools that could not be read, and the unused ones."""
+    """The pools that could not be read, those without servers, and the unused ones."""
     if document.pools is None:
         return
     first = len(document.pools.others) + 1
     named = [(pool.name or format_key(index), pool) for index, pool in enumerate(document.pools.skipped, first)]
-    unread: dict[str, list[str]] = {}
-    for name, pool in named:
-        if pool.reason == "unread":
-            unread.setdefault(pool.cause or "", []).append(name)
-    yield from (Phrase(_UNREAD, name=shortlist(names, NAMES_LISTED), cause=cause) for cause, names in unread.items())
+    for reason, template in (("unread", _UNREAD), ("no_servers", _NO_SERVERS)):
+        by_cause: dict[str, list[str]] = {}
+        for name, pool in named:
+            if pool.reason == reason:
+                by_cause.setdefault(pool.cause or "", []).append(name)
+        yield from (Phrase(template, name=shortlist(names, NAMES_LISTED), cause=cause) for cause, names in by_cause.items())
     if unused := [name for name, pool in named if pool.reason == "unused"]:
         yield counted(len(unused), _UNUSED, names=shortlist(unused, NAMES_LISTED))

@@ -12,9 +12,9 @@ MAX_CAUSE = 1000
 
 
 class Skipped(Part):
-    """A pool that is not simulated. name, cause: only for the owner, like the other names. cause: why it could not be read."""
+    """A pool that is not simulated. name, cause: only for the owner, like the other names. cause: why it is not, unless it is unused."""
 
-    reason: Literal["unused", "unread"]
+    reason: Literal["unused", "unread", "no_servers"]
     name: Word | None = None
     cause: str | None = Field(default=None, max_length=MAX_CAUSE)
 

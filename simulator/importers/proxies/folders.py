@@ -13,6 +13,7 @@ from simulator.importers.diagram.common import name_list
 from simulator.importers.encoding import storable
 from simulator.importers.logs.lines import decode_head
 from simulator.importers.proxies.included_files import (
+    BACKUP,
     FOLDER_MARK,
     MAX_EXPANDED,
     MAX_FILES,
@@ -37,7 +38,6 @@ _SUFFIXES: dict[ProductKey, tuple[str, ...]] = {
     "traefik": (".yml", ".yaml", ".toml"),
     "envoy": (".yml", ".yaml", ".json"),
 }
-_BACKUP = re.compile(r"(?:~|\.(?:bak|backup|old|orig|rej|save|swp|default|disabled|example|sample|dpkg-\w+|rpm\w+|patch|diff|md|log))$")
 _TEMPLATE = re.compile(r"\.(?:j2|jinja2?|template|tmpl|tpl|ctmpl|erb)$")
 _ENVOY_BOOTSTRAP = re.compile(r"""(?mi)^[^#\n]{0,80}?\b(?:static|dynamic)_?resources["']?[ \t]*:""")
 _ENVOY_SERVER = re.compile(r"""(?mi)^[^#\n]{0,80}?\b(?:ads|api_?config_?source)["']?[ \t]*:""")
@@ -108,7 +108,7 @@ def _join_top_files(files: IncludedFiles) -> bytes:
 def _find_top_files(files: IncludedFiles) -> tuple[ProductKey, list[str]]:
     mains = [path for name in _MAIN_FILES for path, text in _read_heads(files, [name]).items() if _is_main(path, text)]
     heads = _read_heads(files, [posixpath.basename(path) for path in mains] or [f"{folder}*" for folder in _FOLDERS])
-    heads = {path: text for path, text in heads.items() if not _BACKUP.search(path)}
+    heads = {path: text for path, text in heads.items() if not BACKUP.search(path)}
     products = {path: product_of(BytesIO(text.encode(errors="replace"))) for path, text in heads.items()}
     if len(mains) == 1:
         return "caddy" if mains[0].endswith("Caddyfile") else "nginx", mains

@@ -23,6 +23,7 @@ UPLOAD = Path("/<upload>")
 """The root of uploaded files. It is no folder on the disk."""
 FOLDER_MARK = ".folder"
 """An empty file that stands for a folder of an archive, since an empty conf.d hides nothing."""
+BACKUP = re.compile(r"(?:~|\.(?:bak|backup|old|orig|rej|save|swp|default|disabled|example|sample|dpkg-\w+|rpm\w+|patch|diff|md|log))$")
 
 _MAX_PATTERN_LENGTH = 1000
 _INCLUDE = re.compile(r"""#.*|\b(?:include|import)[ \t]++["']?([^\s;"']++)""")

@@ -20,6 +20,10 @@ class LocatedConfiguration:
         """Its upstreams."""
         return self._joined.names()
 
+    def list_serverless(self) -> dict[str, str]:
+        """The pools with routes that lead to no servers, each with the cause."""
+        return self._joined.list_serverless()
+
     def select(self, name: str, position: int | None = None) -> Selection:
         """What applies to one upstream. Raises Mistake."""
         with relocate_errors(self._places.locate_line):

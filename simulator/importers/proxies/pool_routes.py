@@ -1,7 +1,7 @@
 """Which routes of a pool a scenario simulates, and what it keeps of them."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from simulator.importers.proxies import routing
 from simulator.importers.proxies.reasons import drop_single_route, finding
@@ -9,8 +9,8 @@ from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.report import condensed
 from simulator.importers.proxies.route_settings import RouteReader, Settings, drop_servers
 from simulator.importers.proxies.routing import Kind
-from simulator.importers.proxies.setup import ProxySetup
-from simulator.scenarios.proxy_origin import MAX_WORD, Directive, Finding, Names, ProxyOrigin, StoredRoute
+from simulator.importers.proxies.selection import Selection
+from simulator.scenarios.proxy_origin import MAX_WORD, Directive, Finding, Names, ProductKey, ProxyOrigin, StoredRoute
 from simulator.systems.load_balancer.config import Route
 from simulator.systems.load_balancer.config.workload import RequestClass
 
@@ -23,6 +23,25 @@ Groups = Sequence[Sequence[int]]
 """For each simulated route, the main one first, the positions of the pool's routes that it stands for."""
 
 
+class Pool(Protocol):
+    """What is needed of a ProxySetup, which itself reports on its routes."""
+
+    @property
+    def product(self) -> ProductKey:
+        """The proxy."""
+
+    @property
+    def selection(self) -> Selection:
+        """What applies to the main route."""
+
+    @property
+    def upstream(self) -> str:
+        """The pool's name."""
+
+    def list_routes(self) -> list[routing.Route]:
+        """Those of the pool, by position."""
+
+
 class SimulatedRoutes(NamedTuple):
     """options: all but the main route. names, stored: with the main route first. findings: on all other routes of the pool."""
 
@@ -32,7 +51,7 @@ class SimulatedRoutes(NamedTuple):
     findings: list[Finding]
 
 
-def read_routes(setup: ProxySetup, groups: Groups, clients: int = 0) -> SimulatedRoutes:
+def read_routes(setup: Pool, groups: Groups, clients: int = 0) -> SimulatedRoutes:
     """`setup` has the main route selected. Without groups, that stands for all. Raises Mistake."""
     routes = _index_routes(setup)
     if not groups:
@@ -48,7 +67,7 @@ def read_routes(setup: ProxySetup, groups: Groups, clients: int = 0) -> Simulate
     )
 
 
-def record_routes(origin: ProxyOrigin, setup: ProxySetup, routes: SimulatedRoutes) -> ProxyOrigin:
+def record_routes(origin: ProxyOrigin, setup: Pool, routes: SimulatedRoutes) -> ProxyOrigin:
     """`origin` with what a scenario keeps of these routes."""
     report = condensed([*drop_single_route(origin.report), *routes.findings]) if routes.stored else origin.report
     servers = setup.selection.server_names if len(setup.selection.server_names) == origin.servers else []
@@ -56,7 +75,7 @@ def record_routes(origin: ProxyOrigin, setup: ProxySetup, routes: SimulatedRoute
     return origin.model_copy(update={"report": report, "routes": routes.stored, "names": names})
 
 
-def assume_groups(setup: ProxySetup, findings: list[Finding]) -> Groups:
+def assume_groups(setup: Pool, findings: list[Finding]) -> Groups:
     """Without a log, every ordinary route gets requests, and those with equal settings share a class. Empty if there is only one."""
     selection, routes = setup.selection, _index_routes(setup)
     main = selection.position
@@ -84,17 +103,17 @@ def assume_classes(count: int) -> list[RequestClass]:
     return [RequestClass.model_validate({"share": share, "route": number}) for number, share in enumerate(shares)]
 
 
-def _index_routes(setup: ProxySetup) -> dict[int, routing.Route]:
+def _index_routes(setup: Pool) -> dict[int, routing.Route]:
     return {route.position: route for route in setup.list_routes()}
 
 
-def _name(setup: ProxySetup, routes: Sequence[routing.Route]) -> str:
+def _name(setup: Pool, routes: Sequence[routing.Route]) -> str:
     """A name is stored, so it has no words that would need translating."""
     more = f" (+{len(routes) - 1})" if routes[1:] else ""
     return write_name(routes[0].name or setup.upstream, MAX_WORD - len(more)) + more
 
 
-def _store(setup: ProxySetup, group: Sequence[int]) -> StoredRoute:
+def _store(setup: Pool, group: Sequence[int]) -> StoredRoute:
     """A directive that repeats, such as that of each header, is kept once."""
     route = setup.selection.get_route(group[0])
     distinct: dict[tuple[str, ...], Directive] = {}
@@ -104,7 +123,7 @@ def _store(setup: ProxySetup, group: Sequence[int]) -> StoredRoute:
     return StoredRoute(positions=list(group), directives=directives, is_fixed=route.is_fixed)
 
 
-def _report(setup: ProxySetup, routes: Mapping[int, routing.Route], settings: Mapping[int, Settings], groups: Groups) -> Iterator[Finding]:
+def _report(setup: Pool, routes: Mapping[int, routing.Route], settings: Mapping[int, Settings], groups: Groups) -> Iterator[Finding]:
     simulated, main = {position for group in groups for position in group}, groups[0][0]
     for route in routes.values():
         if route.position not in simulated:

@@ -14,17 +14,22 @@ from simulator.scenarios.pools import MAX_CAUSE, MAX_POOLS, Skipped
 
 
 class Survey(NamedTuple):
-    """used: those likely to get most traffic first. unread: why a pool in use cannot be read, by its name."""
+    """used: those likely to get most traffic first. unread: why a pool in use cannot be read, by its name.
+
+    serverless: why a pool with routes has no servers to test.
+    """
 
     used: list[Selection]
     unused: list[str]
     unread: dict[str, Mistake]
+    serverless: dict[str, str]
 
     def list_skipped(self) -> list[Skipped]:
         """As a scenario keeps them."""
         causes = {name: write_name(str(error), MAX_CAUSE) for name, error in self.unread.items()}
         unread = [Skipped(reason="unread", name=write_name(name), cause=cause) for name, cause in causes.items()]
-        return [*unread, *(Skipped(reason="unused", name=write_name(name)) for name in self.unused)][:MAX_POOLS]
+        serverless = [Skipped(reason="no_servers", name=write_name(name), cause=cause) for name, cause in self.serverless.items()]
+        return [*unread, *serverless, *(Skipped(reason="unused", name=write_name(name)) for name in self.unused)][:MAX_POOLS]
 
 
 def survey_pools(configuration: Configuration) -> Survey:
@@ -32,7 +37,11 @@ def survey_pools(configuration: Configuration) -> Survey:
     routes: dict[str, list[Route]] = {}
     for route in configuration.list_routes():
         routes.setdefault(route.pool, []).append(route)
-    names = configuration.names()
+    serverless = configuration.list_serverless()
+    names = [name for name in configuration.names() if name not in serverless]
+    if not names:
+        name, cause = next(iter(serverless.items()))
+        raise Mistake("file", Phrase(N_("{name} is not tested. {cause}"), name=write_name(name), cause=Phrase(cause)))
     in_use = [name for name in names if name in routes] or names
     if len(in_use) > MAX_POOLS:
         sentence = N_(
@@ -48,7 +57,7 @@ def survey_pools(configuration: Configuration) -> Survey:
     if not used:
         raise unread[in_use[0]]
     used.sort(key=lambda selection: _rank(selection, routes.get(selection.name, [])))
-    return Survey(used, [name for name in names if name not in routes] if in_use is not names else [], unread)
+    return Survey(used, [name for name in names if name not in routes] if in_use is not names else [], unread, serverless)
 
 
 def select(configuration: Configuration, upstream: str, position: int | None = None) -> Selection:

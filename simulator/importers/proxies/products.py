@@ -39,6 +39,9 @@ class Configuration(Router, Protocol):
     def names(self) -> list[str]:
         """Its upstreams. Raises Mistake if it has none."""
 
+    def list_serverless(self) -> dict[str, str]:
+        """The pools with routes that lead to no servers, each with the cause."""
+
     def select(self, name: str, position: int | None = None, /) -> Selection:
         """What applies to one upstream on its route at `position`, or else on the one likely to get most traffic. Raises Mistake."""
 

@@ -259,6 +259,13 @@ REASONS = {
     "other_frontend": Reason("ignored", N_("Also uses these servers; only the limits of the first frontend are simulated.")),
     "other_upstream": Reason("ignored", N_("Not the selected upstream.")),
     "not_included": Reason("ignored", N_("The included files were not read. Use the output of nginx -T to have them all."), True),
+    "sites_available": Reason(
+        "approximated", N_("sites-enabled has no such files, so those of sites-available were read: {count}. Some may not be in use."), True
+    ),
+    "taken_for_host": Reason(
+        "approximated", N_("The name is tested as one host. If a file that was not read has an upstream of that name, use nginx -T."), True
+    ),
+    "variable_line": Reason("ignored", N_("The directive comes from an environment variable, whose value is not known."), True),
     "not_imported": Reason("ignored", N_("The imported file or snippet was not read. Paste its lines into this file."), True),
     "no_xds_file": Reason("ignored", N_("The file that it names was not found. Put it beside this one, or upload both together."), True),
     "dynamic_unchecked": Reason("ignored", N_("Caddy runs no active health checks on dynamic upstreams."), True),

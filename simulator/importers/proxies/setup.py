@@ -13,6 +13,7 @@ from simulator.importers.proxies.joined_files import Places, relocate_errors
 from simulator.importers.proxies.located import LocatedConfiguration
 from simulator.importers.proxies.log_routing import LogRouting
 from simulator.importers.proxies.nginx.outline import find_position
+from simulator.importers.proxies.pool_routes import assume_groups, read_routes, record_routes
 from simulator.importers.proxies.pools import Survey, select, survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
@@ -62,7 +63,7 @@ class ProxySetup:
     @property
     def warnings(self) -> list[Phrase]:
         """What is not simulated and may matter. A scenario has more: see `warnings_of`."""
-        return warnings_in(self.origin(self.derive(EXAMPLE_CLIENTS)).report)
+        return warnings_in(self._build_example_origin().report)
 
     def follow_origin(self, origin: ProxyOrigin) -> "ProxySetup":
         """The setup with the settings of the route that a scenario was imported with."""
@@ -99,7 +100,7 @@ class ProxySetup:
 
     def report(self, render: Callable[[Phrase], Text]) -> Report[Text]:
         """Each relevant directive as used, approximated or ignored, with the example traffic."""
-        return report_on(self.origin(self.derive(EXAMPLE_CLIENTS)), render)
+        return report_on(self._build_example_origin(), render)
 
     def current(self) -> CurrentSetup:
         """What the configuration says about the setup that wrote a log: the servers that get requests while all are healthy."""
@@ -115,6 +116,12 @@ class ProxySetup:
             routing=LogRouting(self.product, self.configuration),
             pool=self.upstream,
         )
+
+    def _build_example_origin(self) -> ProxyOrigin:
+        """With the routes that are simulated without a log."""
+        findings: list[Finding] = []
+        routes = read_routes(self, assume_groups(self, findings), EXAMPLE_CLIENTS)
+        return record_routes(self.origin(self.derive(EXAMPLE_CLIENTS), findings=findings), self, routes)
 
 
 def read(file: BinaryIO, filename: str, upstream: str | None = None, include_root: Path | None = None) -> ProxySetup:

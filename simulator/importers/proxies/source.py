@@ -64,9 +64,11 @@ def product_in(text: str) -> ProductKey | None:
     code = _COMMENT.sub("", text)
     if _COMPOSE.search(code):  # it may embed a configuration
         return None
-    own: ProductKey | None = "traefik" if _TRAEFIK.search(code) and _TRAEFIK_SERVERS.search(code) else None
+    servers = set(_TRAEFIK_SERVERS.findall(code)) if _TRAEFIK.search(code) else set()
+    own: ProductKey | None = "traefik" if servers else None
     own = own or ("caddy" if _CADDY.search(code) else None)
-    if own and not _MANIFEST.search(code) and not unsupported_kind(code):  # many kinds of file embed a Caddyfile
+    signs = "\n".join([*sorted(servers), code])  # only the head is classified, and the services may come after it
+    if own and not _MANIFEST.search(code) and not unsupported_kind(signs):  # many kinds of file embed a Caddyfile
         return own
     starts = {product: found.start() for product, sign in _SIGNS.items() if (found := sign.search(code))}
     return min(starts, key=starts.__getitem__, default=None)
@@ -76,7 +78,8 @@ def product_of(file: BinaryIO, filename: str = "") -> ProductKey | None:
     """Classify a file by its first bytes and rewind it. None for anything else, such as a log. The name is not needed."""
     head = decode_head(peek(file, CHUNK))
     file.seek(0)
-    return product_in(_tidied(head[:HEAD_LENGTH]))
+    has_late_services = bool(_TRAEFIK.search(head[:HEAD_LENGTH])) and not _TRAEFIK_SERVERS.search(head[:HEAD_LENGTH])
+    return product_in(_tidied(head if has_late_services else head[:HEAD_LENGTH]))
 
 
 def refuse_template(text: str) -> None:

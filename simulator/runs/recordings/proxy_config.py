@@ -134,7 +134,7 @@ def report_for(document: ScenarioDocument) -> dict[str, object]:
 
 
 def describe_survey(setup: proxies.ProxySetup, base: Inputs | None, log: logs.SplitLog | None = None) -> dict[str, object]:
-    """The pools in use, in the order of their scenario, the unused ones, and those that cannot be read."""
+    """The pools in use, in the order of their scenario, the unused ones, those that cannot be read, and those without servers."""
     from simulator.inputs.pool_traffic import order_pools  # it loads the importers
 
     routes = Counter(route.pool for route in setup.configuration.list_routes())
@@ -149,8 +149,13 @@ def describe_survey(setup: proxies.ProxySetup, base: Inputs | None, log: logs.Sp
         }
         for index, pool in enumerate(ordered)
     ]
-    unused, unread = (setup.survey.unused, setup.survey.unread) if setup.survey else ([], {})
-    return {"pools": pools, "unused": unused, "unread": [{"name": name, "cause": said(error.sentence)} for name, error in unread.items()]}
+    unused, unread, serverless = (setup.survey.unused, setup.survey.unread, setup.survey.serverless) if setup.survey else ([], {}, {})
+    return {
+        "pools": pools,
+        "unused": unused,
+        "unread": [{"name": name, "cause": said(error.sentence)} for name, error in unread.items()],
+        "no_servers": [{"name": name, "cause": said(Phrase(cause))} for name, cause in serverless.items()],
+    }
 
 
 def _find_log(base: Scenario | None, who: Who) -> int | None:

@@ -95,13 +95,16 @@ def test_an_upstream_block_does_not_win_against_the_address_with_the_traffic(sid
         ("http { include a.conf; server { location / { proxy_pass http://10.0.0.1; } } }", False),
         ("server { include a.conf; location / { proxy_pass http://orders.internal; } }", False),
         ("server { location / { proxy_pass http://localhost; } }", False),
+        ("http { include a.conf; server { location / { proxy_pass https://orders; } } }", True),
+        ("http { include a.conf; server { location / { proxy_pass https://orders.example; } } }", False),
+        ("http { include a.conf; server { location / { proxy_pass http://example.com; } } }", False),
     ],
 )
 def test_a_pool_that_was_not_read_gets_no_verdict(text, is_refused):
     document = applied(text)
     assert document.proxy.reports("pool_not_read") == is_refused
     if is_refused:
-        with pytest.raises(Mistake, match="nginx -T"):
+        with pytest.raises(Mistake, match=r"\(Line 1\).*nginx -T" if "include" in text else "nginx -T"):
             plan_study(FixStudy, document)
 
 

@@ -199,7 +199,7 @@ def test_what_is_not_simulated_is_reported_and_warned_of(text, status):
 
 def test_report_has_the_lines_of_the_file():
     found = statuses(read(SAMPLES["nginx"]))
-    assert (found[8], found[9], found[16], found[19], found[25]) == ({"used"}, {"ignored"}, {"used"}, {"ignored"}, {"ignored"})
+    assert (found[8], found[9], found[16], found[19], found[25]) == ({"used"}, {"ignored"}, {"used"}, {"ignored"}, {"approximated"})
 
 
 def test_user_chooses_among_several_upstreams():

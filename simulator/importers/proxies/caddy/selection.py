@@ -8,6 +8,7 @@ from itertools import islice
 from pathlib import Path
 
 from simulator.engine.words import N_
+from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies import routing
 from simulator.importers.proxies.caddy import retry_match, vocabulary
 from simulator.importers.proxies.caddy.imports import Imports
@@ -17,9 +18,9 @@ from simulator.importers.proxies.caddy.syntax import Node, Token, parse
 from simulator.importers.proxies.caddy.vocabulary import CONTAINERS, HANDLERS, OPEN
 from simulator.importers.proxies.go_proxies import add_address
 from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
+from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED, write_name
 from simulator.importers.proxies.selection import Original, Selection, Words, check_server_count, choose
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 
 MAX_ADDRESSES = 100_000
@@ -58,11 +59,19 @@ class Configuration:
 
     def names(self) -> list[str]:
         """The upstreams. Raises Mistake if there is none."""
-        if not self._routes and any(node.name == "import" for site in self._sites for node in site.block or ()) | bool(self._unresolved):
-            raise Mistake("file", N_("This Caddyfile has no reverse_proxy. Use the imported file that has it."))
-        if not self._routes:
-            raise Mistake("file", N_("No site in this Caddyfile has a reverse_proxy or php_fastcgi, so there is nothing to simulate."))
-        return list(self._routes)
+        if self._routes:
+            return list(self._routes)
+        if imports := [*self._unresolved, *(node for site in self._sites for node in site.block or () if node.name == "import")]:
+            unread = dict.fromkeys(write_name("".join(node.arguments[:1])) for node in imports)
+            sentence = N_(
+                "This Caddyfile has no reverse_proxy, and these imports were not read: {names}. Use the imported file that has it."
+            )
+            raise Mistake("file", Phrase(sentence, names=name_list(list(unread), 5)))
+        raise Mistake("file", N_("No site in this Caddyfile has a reverse_proxy or php_fastcgi, so there is nothing to simulate."))
+
+    def list_serverless(self) -> dict[str, str]:
+        """None: a route that responds by itself names no pool."""
+        return {}
 
     def list_routes(self) -> list[routing.Route]:
         """In the order of the files. A named route that nothing invokes is none."""
@@ -140,6 +149,8 @@ class Configuration:
 
 def _site_row(node: Node) -> Finding:
     name = vocabulary.name_of(node.name)
+    if name == vocabulary.VARIABLE:  # not in IN_SITE, since a site's address may be one too
+        return _row(node, "variable_line")
     is_failover = name == "handle_errors" and any(list_routes(node))
     return _row(node, "not_modelled" if is_failover else vocabulary.IN_SITE.get(name, "unknown"))
 
@@ -292,7 +303,7 @@ def _global_rows(block: Node) -> Iterator[Finding]:
         if node.name in ("servers", "timeouts"):
             yield from _global_rows(node)
         else:
-            yield _row(node, vocabulary.GLOBAL.get(node.name, "unknown"))
+            yield _row(node, vocabulary.GLOBAL.get(vocabulary.name_of(node.name), "unknown"))
 
 
 def _row(node: Node, reason: str) -> Finding:

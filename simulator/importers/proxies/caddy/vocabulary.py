@@ -13,6 +13,8 @@ HANDLERS = ("reverse_proxy", "php_fastcgi")
 CONTAINERS = ("handle", "handle_path", "route")
 OPEN = "{"
 """The last word of a stored directive that has a block."""
+VARIABLE = "{$…}"
+"""The stored name of a directive that is an environment variable without a default."""
 
 HASHES = {"ip_hash": "nginx_address", "client_ip_hash": "nginx_address", "uri_hash": "nginx_uri", "header": None, "query": None}
 """The hashing policies, with the Mapping.hash that has the same key."""
@@ -42,6 +44,7 @@ IN_HANDLER = by_name(
     "lb_retry_match fallback max_age keepalive keepalive_idle_conns_per_host",
     not_modelled="handle_response replace_status forward_proxy_url network_proxy max_conns_per_host",
     not_imported="import",
+    variable_line=VARIABLE,
     minor="header_up header_down method rewrite flush_interval request_buffers response_buffers buffer_requests buffer_responses "
     "max_buffer_size stream_buffer_size stream_timeout stream_close_delay trusted_proxies verbose_logs read_buffer write_buffer "
     "write_timeout max_response_header proxy_protocol expect_continue_timeout resolvers tls tls_client_auth tls_insecure_skip_verify "
@@ -70,7 +73,7 @@ GLOBAL = by_name(
     "admin on_demand_tls local_certs key_type auto_https metrics ocsp_stapling cert_lifetime log preferred_chains persist_config dns "
     "tls_resolvers ech renewal_window_ratio pki events filesystem name packet_conn_wrappers read_body read_header idle "
     "keepalive_interval keepalive_idle keepalive_count max_header_size enable_full_duplex log_credentials protocols protocol "
-    "strict_sni_host trusted_proxies trusted_proxies_strict trusted_proxies_unix client_ip_headers trace 0rtt",
+    "strict_sni_host trusted_proxies trusted_proxies_strict trusted_proxies_unix client_ip_headers trace 0rtt " + VARIABLE,
 )
 """Including the options within `servers` and its `timeouts`."""
 
@@ -87,6 +90,8 @@ def is_fastcgi(directives: Iterable[Directive]) -> bool:
 
 def name_of(name: str) -> str:
     """A directive's name as it may be stored. The names of matchers are the user's own."""
+    if name.startswith("{$"):
+        return VARIABLE
     return "@matcher" if name.startswith("@") else name if name in GLOBAL else redaction.keyword(name)
 
 

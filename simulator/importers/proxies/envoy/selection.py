@@ -9,6 +9,7 @@ from simulator.engine.words import N_
 from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies import redaction, routing
 from simulator.importers.proxies.envoy import vocabulary
+from simulator.importers.proxies.envoy.own_addresses import explain_loopback
 from simulator.importers.proxies.envoy.resources import CLUSTER_FIELDS, Resources
 from simulator.importers.proxies.envoy.routes import Route, describe_requests, find_check_host
 from simulator.importers.proxies.envoy.routing import Router
@@ -71,6 +72,12 @@ class Configuration:
             )
         return list(self._clusters)
 
+    def list_serverless(self) -> dict[str, str]:
+        """The clusters with routes that lead back into Envoy, each with the cause."""
+        admins = [value.at("admin", "address") for value in self._bootstraps]
+        causes = {name: explain_loopback(self._find_assignment(name), admins) for name in self._clusters if name in self._resources.routes}
+        return {name: cause for name, cause in causes.items() if cause}
+
     def list_routes(self) -> list[routing.Route]:
         """In the order of the files."""
         return [route for routes in self._listed.values() for route in routes]
@@ -87,9 +94,7 @@ class Configuration:
         """The fields of one cluster and of its route at `position`, or else of the first that is likely to carry most traffic."""
         name = wanted if wanted in self._clusters else choose(self.names(), wanted)
         cluster, selection, routes = self._clusters[name], Selection(name, places=self._files.places), self._resources.routes.get(name, [])
-        assignment = cluster.fields.get("load_assignment") or self._resources.assignments.get(
-            cluster.at("eds_cluster_config", "service_name").text or name, Value()
-        )
+        assignment = self._find_assignment(name)
         _add_endpoints(selection, cluster, assignment)
         selection.label = redaction.identifier(name, selection.addresses)
         header = Original([], f"cluster {name}", path=cluster.path)
@@ -109,6 +114,11 @@ class Configuration:
         others = islice((other for other in self._resources.clusters.values() if other is not cluster), _OTHERS_LISTED)
         selection.findings += [finding(f"cluster {OMITTED}", "other_upstream", "", other.line) for other in others]
         return selection
+
+    def _find_assignment(self, name: str) -> Value:
+        cluster = self._clusters[name]
+        service = cluster.at("eds_cluster_config", "service_name").text or name
+        return cluster.fields.get("load_assignment") or self._resources.assignments.get(service, Value())
 
     @cached_property
     def _listed(self) -> dict[int, list[routing.Route]]:

@@ -30,7 +30,10 @@ class Way(NamedTuple):
 
 
 class Routing:
-    """`pools`: the sections that have servers. `ways`: the routes of each pool, without those that no request can take."""
+    """`pools`: the sections that have servers. `ways`: the routes of each pool, without those that no request can take.
+
+    `serverless`: the other backends that a rule leads to.
+    """
 
     def __init__(self, sections: Sequence[Section], pools: Mapping[str, Section], samples: Samples) -> None:
         self._samples, self._comparisons = samples, 0
@@ -44,8 +47,10 @@ class Routing:
         self._routes: dict[tuple[Frontend, int], dict[str, Route]] = {}
         self._frontends: list[Frontend] = []
         self._may_lack_servers: set[int] = set()
+        self._answering: set[str] = set()
         for section in accepting:
             self._add_frontend(Frontend(section, samples))
+        self.serverless = [name for name in self._backends if name in self._answering and name not in pools]
         self._frontends = [frontend for frontend in self._frontends if frontend.may_get_http] or self._frontends
         entrances = [(frontend, listener) for frontend in self._frontends for listener in frontend.listeners]
         self._varying = [(frontend, listener) for frontend, listener in entrances if frontend.reads_request]
@@ -106,6 +111,8 @@ class Routing:
                 yield ways[-1]
             elif pool in self._backends:
                 self._may_lack_servers.add(switch.line.number)
+                if switch.line is not frontend.section.header:  # a listen section for statistics is no pool
+                    self._answering.add(pool)
 
     def _list_meant(self, name: Format) -> dict[str, list[str]]:
         """The backends that a computed name may stand for, each with the keys of the map that lead to it."""

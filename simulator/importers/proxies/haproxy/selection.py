@@ -54,6 +54,10 @@ class Configuration:
             raise Mistake("file", N_("The HAProxy configuration has no backend with servers."))
         return list(self._backends)
 
+    def list_serverless(self) -> dict[str, str]:
+        """The backends with routes and without servers, each with the cause."""
+        return dict.fromkeys(self._routing.serverless, N_("The backend has no server lines."))
+
     def list_routes(self) -> list[Route]:
         """The `use_backend` and `default_backend` rules and the `listen` sections that lead to servers."""
         return self._routing.list_routes()

@@ -9,6 +9,7 @@ from simulator.importers.proxies.nginx.syntax import Node
 
 _HOST_ONLY = re.compile(r"(?![0-9.]+$|localhost$)[^:\[]+", re.I)
 """What can be the name of an upstream: NGINX refuses a port after it."""
+_PUBLIC_DOMAIN = re.compile(r"\.(?:com|net|org|edu|gov|info|biz|cloud|xyz|io|ai|co|eu|us|uk|de|fr|nl|ch|it|es|ru|cn|jp|in|br|ca|au)$", re.I)
 
 
 def may_be_upstream(target: str, route: Route, top: list[Node]) -> bool:
@@ -20,6 +21,11 @@ def may_be_upstream(target: str, route: Route, top: list[Node]) -> bool:
         return True
     level = route.blocks[0].block or [] if is_whole else top if route.server else []
     return any(node.name == "include" for node in level)
+
+
+def is_likely_host(target: str, url: str) -> bool:
+    """Upstreams are seldom named like a public domain, or with a dot if they are reached over TLS."""
+    return bool(_PUBLIC_DOMAIN.search(target)) or ("." in target and url.lower().startswith(("https://", "grpcs://")))
 
 
 def find_long_lived(routes: Sequence[Route], levels: Levels) -> Iterator[Node]:

@@ -9,11 +9,13 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from simulator.engine.words import N_
+from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies import redaction
-from simulator.importers.proxies.included_files import MAX_COMPARISONS, MAX_FILES, IncludedFiles, too_large
+from simulator.importers.proxies.included_files import BACKUP, MAX_COMPARISONS, MAX_FILES, IncludedFiles, too_large
 from simulator.importers.proxies.nginx.syntax import MAX_DEPTH, Node, parse
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.source import syntax_error
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 
 _LISTED = 50
@@ -29,7 +31,7 @@ _INSTALLED = re.compile(r"^(?:/usr/local)?/etc/nginx/|^/usr/local/(?:openresty/)
 
 
 class Includes:
-    """The files of one configuration. Without `root`, nothing is read from the disk."""
+    """The files of one configuration. Without `root`, nothing is read from the disk. unread: the patterns that were not found."""
 
     def __init__(self, text: str, root: Path | None, files: dict[str, bytes]) -> None:
         before, *parts = _HEADER.split(_MESSAGE.sub("", text))
@@ -43,6 +45,8 @@ class Includes:
         self.findings: dict[tuple[str, int], Finding] = {}
         self._by_label: dict[str, list[Finding]] = {}
         self._missing: list[Finding] = []
+        self._available: dict[str, list[str]] = {}
+        self.unread: list[str] = []
 
     def tree(self) -> list[Node]:
         """The main file with each `include` replaced by the directives of its files. One whose files were not read stays."""
@@ -54,7 +58,7 @@ class Includes:
         if not self._by_label:
             for found in self.findings.values():
                 self._by_label.setdefault(found.file, []).append(found)
-            self._missing = [found for found in self.findings.values() if found.reason == "not_included"][:_LISTED]
+            self._missing = [found for found in self.findings.values() if found.reason in ("not_included", "sites_available")][:_LISTED]
         own = (found for label in dict.fromkeys(["", *labels]) for found in self._by_label.get(label, [])[:_LISTED])
         return list({id(found): found for found in (*own, *self._missing)}.values())
 
@@ -82,13 +86,39 @@ class Includes:
         if pattern not in self._matches:
             self._matches[pattern] = self._in_dump(pattern) if self._embedded else self._files.find(self._locate(pattern), parent == "http")
         paths = self._matches[pattern]
+        if not paths and (available := self._find_available(pattern)):
+            self.findings[node.label, node.line] = finding("include …", "sites_available", node.label, node.line, count=len(available))
+            return available
         is_complete = bool(paths) or (glob.has_magic(pattern) and (len(self._embedded) > 1 or self._has_folder(pattern)))
         self.findings[node.label, node.line] = (
             finding("include …", "included", node.label, node.line, count=len(paths))
             if is_complete
             else finding("include …", "not_included", node.label, node.line)
         )
+        self.unread += [] if is_complete else [pattern]
         return paths if is_complete else None
+
+    def _find_available(self, pattern: str) -> list[str]:
+        """The links in sites-enabled are made at deployment, so a repository often has only sites-available."""
+        folder, name = posixpath.split(self._locate(pattern))
+        if pattern not in self._available and posixpath.basename(folder) == "sites-enabled":
+            found = self._files.find(posixpath.join(posixpath.dirname(folder), "sites-available", name))
+            self._available[pattern] = [path for path in found if not BACKUP.search(path)]
+            self._refuse_alternatives(self._available[pattern])
+        return self._available.get(pattern, [])
+
+    def _refuse_alternatives(self, paths: list[str]) -> None:
+        """Sites with the same upstream, as for staging and production, cannot all be enabled, and nothing shows which one is."""
+        defining: dict[str, list[str]] = {}
+        for path in paths:
+            for name in {node.arguments[0] for node in self._nodes(path) if node.name == "upstream" and node.arguments}:
+                defining.setdefault(name, []).append(redaction.write_name(posixpath.relpath(path, self._files.root)))
+        if rivals := sorted({path for own in defining.values() if own[1:] for path in own}):
+            sentence = N_(
+                "sites-enabled has no files, and these sites define the same upstreams: {names}. "
+                "Choose one file, or link the sites that you use in sites-enabled."
+            )
+            raise Mistake("file", Phrase(sentence, names=name_list(rivals, 5)))
 
     def _has_folder(self, pattern: str) -> bool:
         """An empty conf.d is usual, and hides nothing."""

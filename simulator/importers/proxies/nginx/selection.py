@@ -7,9 +7,10 @@ from itertools import islice
 from pathlib import Path
 
 from simulator.engine.words import N_
+from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies import redaction, routing
 from simulator.importers.proxies.nginx import vocabulary
-from simulator.importers.proxies.nginx.doubts import find_long_lived, may_be_upstream
+from simulator.importers.proxies.nginx.doubts import find_long_lived, is_likely_host, may_be_upstream
 from simulator.importers.proxies.nginx.includes import Includes
 from simulator.importers.proxies.nginx.levels import Levels
 from simulator.importers.proxies.nginx.locations import Route
@@ -24,7 +25,7 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
 from simulator.importers.proxies.selection import Original, Selection, Words, choose, may_hide_servers
 from simulator.importers.proxies.source import syntax_error
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, Scope
 
 _CONTAINERS = ("http", "stream", "server", "location", "if", "limit_except")
@@ -51,6 +52,10 @@ class Configuration:
         for node, _ in nodes:
             self._index(node)
 
+    def list_serverless(self) -> dict[str, str]:
+        """None: a route that responds by itself names no pool."""
+        return {}
+
     def list_routes(self) -> list[routing.Route]:
         """All of them, in the order of the files."""
         return self._routing.routes
@@ -67,14 +72,12 @@ class Configuration:
         """The upstream blocks, then the direct targets. A `stream` upstream with the name of an HTTP one ends in "@stream"."""
         if self._names:
             return list(self._names)
-        if any(found.reason == "not_included" for found in self._includes.findings.values()):
-            raise Mistake(
-                "file",
-                N_(
-                    "The file has no upstream block or proxy_pass, and its includes were not read. Use the output of "
-                    "nginx -T, or the file that has the upstream."
-                ),
+        if unread := dict.fromkeys(map(redaction.write_name, self._includes.unread)):
+            sentence = N_(
+                "The file has no upstream block or proxy_pass, and these includes were not read: {names}. Use the output of "
+                "nginx -T, or the file that has the upstream."
             )
+            raise Mistake("file", Phrase(sentence, names=name_list(list(unread), 5)))
         raise Mistake("file", N_("The NGINX configuration has no upstream block or proxy_pass."))
 
     def select(self, name: str, position: int | None = None) -> Selection:
@@ -149,7 +152,8 @@ class Configuration:
             hidden = [node for node in upstream.node.block or () if node.name == "include"]
         else:
             hidden = [context.node] if may_be_upstream(selection.name, context, self._top) else []
-        found = [(node, "pool_not_read") for node in hidden]
+        is_host = not upstream and is_likely_host(selection.name, self._pools.find_url(context))
+        found = [(node, "taken_for_host" if is_host else "pool_not_read") for node in hidden]
         found += [(node, "upgrades") for node in find_long_lived(routes, self._levels)]
         if not routes and (self._routes or context.blocks) and not self._pools.unresolved:
             found.append((context.node, "unused_upstream"))

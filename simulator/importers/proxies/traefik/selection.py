@@ -60,6 +60,10 @@ class Configuration:
             raise Mistake("file", N_("This Traefik configuration has no HTTP or TCP services. Use the file that defines them."))
         return list(self._services)
 
+    def list_serverless(self) -> dict[str, str]:
+        """None: a route that responds by itself names no pool."""
+        return {}
+
     def list_routes(self) -> list[Route]:
         """The routers that lead to servers."""
         return self._routing.list_routes()

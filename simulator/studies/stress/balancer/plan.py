@@ -10,10 +10,12 @@ from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.judges.lateness import round_up_limit_ms
 from simulator.judges.objective import Objective
+from simulator.reports.sentences import shortlist
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.late_limit import late_limit_ms
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.size import expected_work
 from simulator.studies.stress.balancer.faults import Window, list_actions, list_suite
@@ -79,6 +81,20 @@ class CellScenario(TypedDict):
     actions: list[Json]
 
 
+def _explain_unread(report: Sequence[Finding]) -> Mistake:
+    """A scenario keeps no paths, so each include is named by its place."""
+    places = [
+        Phrase(N_("{file}, line {line}"), file=found.file, line=line) if found.file else Phrase(N_("Line {line}"), line=line)
+        for found in report
+        if found.reason == "not_included"
+        for line in found.lines
+    ]
+    if not places:
+        return Mistake("scenario", N_("The upstream's servers may be defined in a file that was not read. Import the output of nginx -T."))
+    sentence = N_("The upstream's servers may be defined in an include that was not read ({places}). Import the output of nginx -T.")
+    return Mistake("scenario", Phrase(sentence, places=shortlist(places, 3)))
+
+
 def plan_strategies(
     document: ScenarioDocument, request: StressRequest, inputs: Mapping[str, Recording], limits: Limits, compares: bool = True
 ) -> StrategiesPlan:
@@ -88,7 +104,7 @@ def plan_strategies(
     if all(group.disabled for group in config.servers):
         raise Mistake("config.servers", N_("All servers are disabled, so there is nothing to test."))
     if document.proxy and document.proxy.reports("pool_not_read"):
-        raise Mistake("scenario", N_("The upstream's servers may be defined in a file that was not read. Import the output of nginx -T."))
+        raise _explain_unread(document.proxy.report)
     product = request.proxy or (document.proxy.product if document.proxy else "")
     tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, compares)
     rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]

@@ -42,7 +42,7 @@ class Overview:
     def is_whole(self) -> bool:
         """Whether every pool in use is tested."""
         skipped = self.document.pools.skipped if self.document.pools else []
-        return not self.refusals and all(pool.reason == "unused" for pool in skipped)
+        return not self.refusals and all(pool.reason != "unread" for pool in skipped)
 
     def annotate(self, pool: int) -> str:
         """Its servers, and its share of the log."""
