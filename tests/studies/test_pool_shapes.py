@@ -170,5 +170,5 @@ def test_backups_are_counted_apart():
 def test_a_slow_timeout_stretches_only_runs_whose_traffic_is_known():
     text = write_one_server("haproxy") + "  timeout server 2h\n"
     guessed, known = plan_details(import_text(text)), plan_details(import_text(text, pool(13, 1)))
-    assert (guessed["fault_s"], guessed["seeds"], guessed["is_shortened"]) == (270, 3, False)
+    assert (guessed["fault_s"], guessed["seeds"], guessed["is_shortened"]) == (405, 3, False)
     assert (known["fault_s"], known["seeds"]) == (1800, 4)

@@ -21,7 +21,7 @@ REACTION_MARGIN, LATE_LIMITS = 1.25, 10
 """A fault lasts this multiple of the setup's reaction time, and of the time after which a request is late."""
 MIN_REQUESTS = 2000
 """In a run. With fewer, 1 % of them would be mostly noise."""
-GUESSED_RUN_REQUESTS, GUESSED_CELL_REQUESTS = 8000, 24_000
+GUESSED_RUN_REQUESTS, GUESSED_CELL_REQUESTS = 12_000, 36_000
 """Guessed traffic is not worth large runs. A slow timeout stretches a run only to the first number, and seeds fill a cell to the second."""
 
 
