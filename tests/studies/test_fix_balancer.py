@@ -180,7 +180,7 @@ def test_each_remedy_for_a_proxy_is_simulated_as_its_patched_file_reads(product)
 
 
 def test_a_patch_from_example_traffic_says_so():
-    result = find(imported("nginx"), "hang").result
+    result = find(imported("nginx"), "unreachable").result
     assert result.headline.startswith("With example traffic") and result.product == "NGINX"
     assert result.fixes and all(any("example traffic" in warning for warning in fix.warnings) for fix in result.fixes)
 
