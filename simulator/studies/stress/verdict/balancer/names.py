@@ -15,6 +15,7 @@ from simulator.studies.stress.balancer.faults import (
     list_deployed,
     list_suite,
 )
+from simulator.studies.stress.balancer.options import SetupOptions
 from simulator.studies.stress.balancer.pilots import has_peaks
 from simulator.studies.stress.balancer.rows import STICKY, is_baseline, is_custom
 from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest
@@ -22,7 +23,6 @@ from simulator.studies.stress.tasks import SETUP
 from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.model import StressTest
 from simulator.studies.stress.verdict.tables import describe_test
-from simulator.systems.load_balancer.config import Config
 
 PROPER_NAMES = ("Caddy", "HAProxy", "Maglev", "NGINX", "Prequal", "Traefik")
 SERVERS = (N_("{count} server"), N_("{count} servers"))
@@ -30,7 +30,7 @@ BACKUPS = (N_("{servers} and {count} backup"), N_("{servers} and {count} backups
 ACTIONS = (N_("{count} action"), N_("{count} actions"))
 
 
-def describe_size(config: Config) -> Phrase:
+def describe_size(config: SetupOptions) -> Phrase:
     """The servers of a pool. Backups are counted apart, and disabled servers not at all."""
     active = config.active_counts()
     backups = sum(group.count for index, group in enumerate(config.servers) if group.backup and not (group.disabled or index in active))
