@@ -9,6 +9,8 @@ UNCOUNTED = ("host_name", "variable_address", "discovered", "template")
 
 def has_one_server(document: ScenarioDocument) -> bool:
     """Whether the balancer never has a choice. A backup is a second server, and so is one that the run can add."""
+    if document.recordings() and document.proxy is None:  # for a log alone, one server may only be the import's guess
+        return False
     config = get_balancer(document)
     can_grow = config.scaling.maximum is not None or any(action.kind == "add_server" for action in document.actions)
     return sum(group.count for group in config.servers if not group.disabled) == 1 and not can_grow
