@@ -11,8 +11,6 @@ from tests.validation.services.report import PAGE
 COMMAND = "Run: python -m tests.validation.patches"
 NOT_HALVED = ("helpdesk", "wiki")
 """The changes that would halve their failures are withheld; docs/validation.md says why."""
-OWN_OUTAGE = ("wiki", "crash")
-"""It strikes one run in twenty, with or without the patch, and one of the recorded runs has it."""
 each_setup = pytest.mark.parametrize("name", list_names())
 
 
@@ -33,7 +31,7 @@ def test_the_default_patch_meets_the_criteria(name):
     assert result, f"{COMMAND} predict {name}, then measure and publish"
     assert not result.after.failure
     before, after = result.before.list_counts(), result.after.list_counts()
-    assert [harm for harm in list_harms(before, after) if (name, harm.case) != OWN_OUTAGE] == []
+    assert not list_harms(before, after)
     assert halves_faults(before, after) == (name not in NOT_HALVED)
 
 
