@@ -242,6 +242,6 @@ def test_the_example_log_is_that_of_its_script():
 
 
 def test_the_manual_quotes_the_real_report_of_the_example(tmp_path):
-    report = piped("fix", "--example", tmp_path).splitlines()
+    report = piped("fix", "--example", tmp_path, "-v", "2").splitlines()
     (excerpt,) = (block for block in blocks(page("guides/find-a-fix.md"), "text") if "Your setup (" in block)
     assert [line for line in excerpt.splitlines() if line not in (*report, "…")] == []

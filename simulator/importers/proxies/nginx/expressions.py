@@ -200,7 +200,7 @@ class Evaluator:
         names = list_name_keys(key.lower().removesuffix(".")) if table.has_hosts else [key.lower()]
         if (name := next((name for name in names if name in table.exact), None)) is not None:
             return [self.expand(table.exact[name], state)]
-        found = []
+        found: list[Values] = []
         for position, is_certain in table.patterns.list_matches(key) if key else ():
             state.capture(table.patterns.patterns[position], key if is_certain and not found else None)
             found.append(self.expand(table.by_pattern[position], state))

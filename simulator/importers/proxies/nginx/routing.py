@@ -154,8 +154,10 @@ class Routing:
         target = cut_path(scope.own["pass"][0].words[0])
         shares: dict[str, float] = {}
         found = VARIABLE.search(target.removeprefix("$scheme"))
-        table = found and self._definitions.tables.get(found[found.lastindex or 0].lower())
-        for value, share in table.shares if found and table else ():
+        if found is None:
+            return shares
+        table = self._definitions.tables.get(found[found.lastindex or 0].lower())
+        for value, share in table.shares if table else ():
             pool = self._find_pool(route, target.replace(found[0], value))
             shares[pool] = shares.get(pool, 0) + share
         return shares

@@ -109,7 +109,7 @@ class LocationIndex:
         if path not in self._prefixes and (redirecting := self._redirecting.get(f"{path}/")):
             return [Match(redirecting, True, is_redirect=True)]
         prefix = next(filter(None, (self._prefixes.get(path[:length]) for length in self._lengths)), None)
-        found = _descend(Match(prefix), path, doubts) if prefix else [None]
+        found: list[Match | None] = _descend(Match(prefix), path, doubts) if prefix else [None]
         final = [match for match in found if match and match.is_final]
         if len(final) == len(found) or (prefix and prefix.modifier == "^~"):
             return found

@@ -156,7 +156,7 @@ def list_extremes(details: Details) -> list[Extreme]:
 def rescale_slo(document: ScenarioDocument, details: Details) -> Details:
     """Default late limits follow the service times. document: with other ones, which come from no log."""
     given = None if details["has_default_slo"] else Objective.model_validate(details["objective"])
-    objective, late_ms, routes = _choose_slo(document, StressRequest(objective=given), {})
+    objective, late_ms, routes = _choose_slo(document, StressRequest.model_validate({"objective": given}), {})
     return details | {"objective": objective.model_dump(), "late_ms": late_ms, "routes": routes}
 
 
