@@ -9,7 +9,7 @@ from simulator.python_api.fix_results import FixSearch
 from simulator.python_api.stress_results import Stress, list_own_failures
 from simulator.reports.sentences import shortlist
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import counted
+from simulator.scenarios.mistake import Phrase, counted
 from simulator.studies.fix.verdict.model import SETTINGS, Fix, FixResult
 from simulator.studies.stress.verdict.measures import FAILED_OR_LATE
 from simulator.studies.stress.verdict.model import Measure, StressCell, StressResult, StressRow
@@ -24,16 +24,18 @@ CAUSES_SHOWN, ROUTES_LISTED = 3, 4
 
 
 class Room(NamedTuple):
-    """What a page has room for. warnings: how many of the first. has_extras: the details of a cause, and the commands to type next."""
+    """What a page has room for. warnings: how many of the first. has_extras: a cause's details, and the rows of other fixes."""
 
     warnings: int = 0
+    has_commands: bool = False
     has_extras: bool = False
 
 
 def fit_page(write: Callable[[Room], Page], warnings: int, extra_lines: int) -> Page:
-    """The fullest page that fits. The first warnings matter more than the extras. extra_lines: those that do not count."""
+    """The fullest page that fits. The first warnings matter most, and then the next command. extra_lines: those that do not count."""
     counts = range(min(warnings, MAX_WARNINGS), -1, -1)
-    rooms = [*(Room(count, True) for count in counts if count >= min(warnings, FIRST_WARNINGS)), *map(Room, counts)]
+    ample = [Room(count, True, has_extras) for has_extras in (True, False) for count in counts if count >= min(warnings, FIRST_WARNINGS)]
+    rooms = [*ample, *map(Room, counts)]
     return next((page for page in map(write, rooms) if len(page) - extra_lines <= MAX_LINES), None) or write(Room())
 
 
@@ -130,8 +132,8 @@ def _write_table(
 
 
 def _needs_note(result: StressResult | FixResult, row: StressRow) -> bool:
-    """A strategy's directive would double the width of the first column."""
-    return row.is_own or result.subject != "strategies"
+    """A strategy's directive would double the width of the first column. Unlike the other notes, it is no Phrase."""
+    return isinstance(row.note, Phrase) or result.subject != "strategies"
 
 
 def _write_fix(page: Page, found: FixSearch, fix: Fix) -> int:

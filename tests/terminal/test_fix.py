@@ -213,7 +213,7 @@ def test_the_hint_for_a_misplaced_file_names_the_command_that_was_run(command, t
 
 
 def test_the_report_has_the_checks_and_says_which_fix_is_recommended_and_which_is_saved(pool, tmp_path):
-    words = ("fix", pool, "--tests", "errors,spike", "--load", "3", *QUICK)
+    words = ("fix", pool, "--tests", "errors,spike", "--load", "3", "-v", "2", *QUICK)
     result = as_json(*words)
     best, other = sorted(result["fixes"], key=lambda fix: fix["key"] != result["best"])
     text = flat(piped(*words, "--fix", other["key"], "--patch", tmp_path / "fix.patch"))

@@ -202,8 +202,7 @@ exit codes:
         def write(room: Room) -> Page:
             page = Page(fit_screen(self.screen))
             write_brief_search(page, found, fix, room)
-            page.section()
-            for purpose, command in commands if room.has_extras else ():
+            for purpose, command in commands if room.has_commands else ():
                 page.command(purpose, command)
             return page
 

@@ -116,8 +116,7 @@ exit codes:
         measure = next((known for known in result.measures if known.key == self.options["measure"]), result.measures[0])
         commands = list(self._suggest(found)) if self.screen.is_terminal else []
 
-        def finish(page: Page, commands: Sequence[tuple[str, str]], title: str) -> Page:
-            page.section(title)
+        def finish(page: Page, commands: Sequence[tuple[str, str]]) -> Page:
             for purpose, command in commands:
                 page.command(purpose, command)
             write_outcome(page, result)
@@ -126,13 +125,14 @@ exit codes:
         def write_briefly(room: Room) -> Page:
             page = Page(fit_screen(self.screen))
             write_brief_stress(page, found, measure, room)
-            return finish(page, commands[: 2 if result.subject == "pools" else room.has_extras], "")
+            return finish(page, commands[: 2 if result.subject == "pools" else room.has_commands])
 
         if is_brief(self.options, result.subject):
             return fit_page(write_briefly, len(found.warnings), count_pool_lines(result)).render()
         page = Page(fit_screen(self.screen))
         write_stress(page, result, measure)
-        return finish(page, commands, "Next").render()
+        page.section("Next")
+        return finish(page, commands).render()
 
     def _suggest(self, found: "Stress") -> Iterator[tuple[str, str]]:
         def repeat(*added: str, without: str = "") -> str:
