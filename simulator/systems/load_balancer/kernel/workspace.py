@@ -20,12 +20,12 @@ class Workspace:
 
     def __init__(self, key: dict[str, object], state: State) -> None:
         self.key, self.free = key, False
-        sparse = {id(state.histogram), id(state.kind_latency)}
-        sizes = [0 if id(array) in sparse else -(-array.nbytes // ALIGNMENT) * ALIGNMENT for array in state]
+        sparse = [name in ("histogram", "kind_latency") for name in state._fields]
+        sizes = [0 if is_sparse else -(-array.nbytes // ALIGNMENT) * ALIGNMENT for array, is_sparse in zip(state, sparse, strict=True)]
         self._memory = np.zeros(sum(sizes), np.uint8)
         placed = []
-        for array, end, size in zip(state, np.cumsum(sizes).tolist(), sizes, strict=True):
-            if id(array) not in sparse:
+        for array, end, size, is_sparse in zip(state, np.cumsum(sizes).tolist(), sizes, sparse, strict=True):
+            if not is_sparse:
                 placed.append(np.ndarray(array.shape, array.dtype, self._memory, end - size))
                 placed[-1][...] = array
             else:
