@@ -123,3 +123,14 @@ def test_errors_are_counted_within_a_time_only_at_a_known_rate(product, key):
     menu, withheld = sort_remedies(FILES[product])
     assert key not in menu and withholding.GUESSED_RATE in withheld
     assert key in sort_remedies(FILES[product], options={"arrivals": {"rate_per_s": 20}})[0]
+
+
+def test_a_site_keeps_its_ejection():
+    menu, withheld = sort_remedies(FILES["nginx"], make_log())
+    assert "no_passive_checks" not in menu and withholding.NEVER_EJECTING in withheld
+
+
+@pytest.mark.parametrize("policy", ["first", "round_robin"])
+def test_a_standby_gets_no_share_of_the_usual_traffic(policy):
+    menu, withheld = sort_remedies(f":80 {{\n\treverse_proxy 192.0.2.1:80 192.0.2.2:80 {{\n\t\tlb_policy {policy}\n\t}}\n}}\n")
+    assert ("least_connections" not in menu) == (shapes.FAILOVER in withheld) == (policy == "first")

@@ -1,4 +1,4 @@
-"""The remedies that suit a real pool with one server, or a TCP pool. Any other would be a risk without a gain that can be shown."""
+"""The remedies that suit a real pool with one server or a standby, or a TCP pool. Any other would be a risk without a gain that can be shown."""
 
 from simulator.engine.remedy import SERVERS
 from simulator.engine.words import N_
@@ -21,6 +21,7 @@ TCP = N_(
     "Health checks, limits and idle timeouts of a TCP pool: they depend on its protocol. "
     "MySQL, for example, blocks a proxy whose checks only connect."
 )
+FAILOVER = N_("Another strategy: this pool uses its other servers only if the first cannot take a request, which seems deliberate.")
 PRIMARY = N_("Another strategy, or retries on another server: this pool seems to keep its connections on one server, as for a primary.")
 
 
@@ -42,7 +43,7 @@ def suits_shape(document: ScenarioDocument, remedy: BalancerRemedy) -> bool:
         return remedy.key in OF_TCP or (remedy.key in MOVING_CONNECTIONS and not _has_primary(document))
     if is_lone_server(document):
         return remedy.key in (*OF_ONE_SERVER, *RESPONSE_TIMEOUTS) or remedy.kind in ("limits", "shedding")
-    return True
+    return not (remedy.kind == "strategy" and _fails_over(document))
 
 
 def explain_shape(document: ScenarioDocument) -> list[Phrase]:
@@ -53,9 +54,15 @@ def explain_shape(document: ScenarioDocument) -> list[Phrase]:
         NO_WAITING: is_lone and cannot_wait,
         ONLY_SERVER: is_lone,
         TCP: is_tcp(document) and not is_lone,
+        FAILOVER: _fails_over(document) and not (is_lone or is_tcp(document)),
         PRIMARY: is_tcp(document) and not is_lone and _has_primary(document),
     }
     return [Phrase(sentence) for sentence, applies in reasons.items() if applies]
+
+
+def _fails_over(document: ScenarioDocument) -> bool:
+    """Whether the file prefers its first server. The others may be remote or costly, which the simulation does not know."""
+    return document.proxy is not None and get_balancer(document).strategy.name == "first"
 
 
 def _has_primary(document: ScenarioDocument) -> bool:
