@@ -113,3 +113,16 @@ def test_a_large_traefik_file_with_its_services_last_is_recognised():
     routers = "".join(f"    r{number}:\n      rule: Host(`h{number}.example`)\n      service: shop\n" for number in range(7000))
     text = f"http:\n  routers:\n{routers}  services:\n    shop:\n      loadBalancer:\n        servers: [{{url: 'http://a'}}]\n"
     assert len(text) > 400_000 and proxies.product_of(io.BytesIO(text.encode())) == product_in(text) == "traefik"
+
+
+@pytest.mark.parametrize(
+    ("template", "lines"),
+    [
+        (SITE.replace("server {\n", "server {\n%s;\n"), ["msie_padding off", "max_ranges 1", "if_modified_since off", "read_ahead 0"]),
+        ("global\n %s\nbackend b\n server s 10.0.0.1:80\n", ["maxcompcpuusage 50", "noepoll", "profiling.tasks on", "cluster-secret a"]),
+    ],
+    ids=["nginx", "haproxy"],
+)
+def test_harmless_directives_of_the_manuals_are_known(template, lines):
+    assert not [line for line in lines if "unknown" in list_reasons(read(template % line))]
+    assert "unknown" in list_reasons(read(template % "invented on"))

@@ -53,7 +53,7 @@ GLOBAL = {
     "max-spread-checks": "minor",
     "maxsslconn": "not_modelled",
     "maxsslrate": "not_modelled",
-    **dict.fromkeys(("tune", "ulimit-n", "fd-hard-limit", "thread-groups", "cpu-policy"), "minor"),
+    **dict.fromkeys(("tune", "ulimit-n", "fd-hard-limit", "thread-groups", "thread-group", "thread-hard-limit", "cpu-policy"), "minor"),
 }
 FRONTEND = {
     "maxconn": "no_effect",
@@ -141,6 +141,9 @@ UNRELATED = re.compile(
     r"chroot|user|group|[ug]id|daemon|pidfile|master-worker|mworker-\S+|hard-stop-after|close-spread-time|cpu-\S+|node|localpeer|quiet|debug|"
     r"(?:ca|crt|key)-base|(?:reset|unset)env|set-\S+|lua-\S+|ssl-\S+|h1-\S+|httpclient\.\S+|insecure-\S+|expose-\S+|shm-\S+|unix-bind|"
     r"default-path|server-state-\S+|zero-warning|strict-limits|(?:no)?splice|grace|"
+    r"(?:51degrees|deviceatlas|wurfl|h2|stats|cluster|issuers|numa|pp2)-\S+|(?:profiling|harden|acme|ocsp-update)\.\S+|"
+    r"maxcomp(?:cpuusage|rate)|maxpipes|maxzlibmem|busy-polling|no(?:epoll|evports|getaddrinfo|kqueue|ktls|poll|reuseport|-memory-trimming|-quic)|"
+    r"anonkey|setcap|limited-quic|prealloc-fd|dns-accept-family|force-cfg-parser-pause|warn-blocked-traffic-after|http-(?:err|fail)-codes|"
     # names, logs, addresses and the content of messages
     r"acl|bind(?:-process)?|capture|(?:cli|srv)tcpka-\w+|compression|crt|declare|description|dynamic-cookie-key|email-alert|enabled|"
     r"error\S+|guid|id|log\S*|monitor\S*|r(?:eq|sp)i?(?:add|allow|del|pass|rep)|source|stats|unique-id-\w+|use-fcgi-app|"

@@ -18,10 +18,13 @@ _HARMLESS = re.compile(
     r"user|pid|daemon|env|load_module|master_process|use|mail|pcre_jit|lock_file|thread_pool|timer_resolution|working_directory|"
     r"worker_(?:cpu_affinity|priority|rlimit_core|shutdown_timeout)|\w+_log|log_\w+|open_\w+|server_\w+|\w+_hash_(?:max|bucket)_size|"
     r"\w+_temp_path|limit_\w+_(?:status|log_level)|status_zone|(?:otel|opentracing|opentelemetry|vhost_traffic_status)\w*|"
+    r"debug_(?:connection|points)|worker_aio_requests|(?:connection|request)_pool_size|"
     # the client's connection
+    r"msie_(?:padding|refresh)|postpone_output|read_ahead|send_lowat|max_headers|early_hints|"
     r"ssl\w*|http[23]\w*|quic_\w+|tcp_no\w+|sendfile\w*|aio\w*|directio\w*|keepalive_\w+|lingering_\w+|reset_timedout_connection|"
     r"send_timeout|client_(?:body|header)_\w+|\w+_buffers|(?:set_)?real_ip_\w+|geoip\w+|"
     # the content of requests and responses
+    r"max_ranges|if_modified_since|disable_symlinks|subrequest_output_buffer_size|"
     r"root|alias|index|autoindex\w*|types|default_type|charset\w*|etag|expires|(?:add|more)_\w+|(?:gzip|gunzip|brotli|zstd|sub_filter|ssi)\w*|"
     r"\w+_in_(?:headers|redirect)|ignore_invalid_headers|absolute_redirect|merge_slashes|chunked_transfer_encoding|error_page|"
     r"recursive_error_pages|auth_request_set|auth_basic_user_file|lua_\w+|js_(?:import|path|set|var)|"
