@@ -129,6 +129,13 @@ def test_every_option_reaches_the_request_and_the_files_equal_those_of_python(po
     assert json.loads((tmp_path / "fixed.json").read_text()) == found.apply().to_dict()
 
 
+def test_a_permission_may_be_spelled_as_results_show_it(pool):
+    assert as_json("fix", pool, *ERRORS, "--allow", "no_affinity", "--allow", "short-timeouts")["request"]["allow"] == [
+        "no_affinity",
+        "short_timeouts",
+    ]
+
+
 def test_a_failing_stress_test_suggests_the_search_with_its_tests(pool):
     (command,) = (words for words in suggested(shown("stress", pool, "--strategies", "maglev", *ERRORS)) if words[0] == "fix")
     assert as_json(*command) == as_json("fix", pool, *ERRORS)

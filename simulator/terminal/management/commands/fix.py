@@ -58,7 +58,9 @@ exit codes:
         add_suite(parser)
         parser.add_argument("--example", metavar="DIR", help="copy a sample nginx.conf and its access.log into DIR, and use those")
         parser.add_argument("--lock", action="append", metavar="NAME", help="keep a kind of setting, e.g. timeouts, or an option as it is")
-        parser.add_argument("--allow", action="append", choices=PERMISSIONS, metavar="RISK", help="let a fix take this risk")
+        parser.add_argument(
+            "--allow", action="append", type=_hyphenate, choices=PERMISSIONS, metavar="RISK", help="let a fix take this risk"
+        )
         parser.add_argument("--patch", metavar="FILE", help="save the fix as a unified diff against your file; - prints only the diff")
         parser.add_argument("--save-scenario", metavar="FILE", help="save the scenario with the fix")
         parser.add_argument("--fix", choices=FIXES, metavar="KIND", help="the fix to save (default: the recommended one)")
@@ -238,3 +240,8 @@ exit codes:
         if setup and self.options["recording"]:
             options = {**self.options, "today_strategy": self.options["today_strategy"] or setup.current().strategy}
             yield "Then test the patched file, naming the strategy that wrote the log:", command_line(["stress", *repeat_suite(options)])
+
+
+def _hyphenate(key: str) -> str:
+    """Results spell the keys with underscores, as Python and REST take them."""
+    return key.replace("_", "-")
