@@ -278,6 +278,9 @@ REASONS = {
     "sticky_hash": Reason(
         "approximated", N_("With persistence, a client's first server is chosen at random instead of by this hash."), True
     ),
+    "assumed_in_use": Reason(
+        "approximated", N_("The backend's name is not evaluated here, and no other rule names this pool. It may get no requests."), True
+    ),
     "no_router": Reason("ignored", N_("No router in this file uses the service, so its retries and limits are not known."), True),
     "other_service": Reason("ignored", N_("Differs from the service of line {line}, whose settings are simulated for all servers."), True),
     "unreadable": Reason("ignored", N_("The value is a variable or is not valid, so the default applies."), True),

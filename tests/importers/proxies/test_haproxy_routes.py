@@ -120,6 +120,27 @@ def test_a_map_is_read_by_the_end_of_its_path_and_only_below_the_folder(tmp_path
     assert choose(outside) == (["api", "other", "web", None], [4])
 
 
+@pytest.mark.parametrize(
+    ("rules", "used", "assumed"),
+    [
+        (["use_backend %[ssl_fc_sni,map(absent.map,-),concat(-p2p)]"], {"a-p2p"}, {"a-p2p"}),
+        (["use_backend %[src]-%[src]"], {"a-p2p", "be-a"}, {"a-p2p", "be-a"}),
+        (["http-request set-var(txn.a) src", "use_backend %[str(BE),lower,concat(-,txn.a)]"], {"be-a"}, {"be-a"}),
+        (["http-request set-var-fmt(txn.a) be-%[src]", "use_backend %[var(txn.a)]"], {"be-a"}, {"be-a"}),
+        (["http-request set-var(txn.a) str(web) if { src 10.0.0.1 }", "use_backend %[var(txn.a,be-a)]"], {"web", "be-a"}, set()),
+        (["http-request set-var(txn.a) var(txn.a),concat(p2p)", "use_backend %[var(txn.a)]"], {"a-p2p", "be-a", "web"}, None),
+        (["http-request set-var(txn.a) str(web)", "http-request lua.pick", "use_backend %[var(txn.a)]"], {"a-p2p", "be-a", "web"}, None),
+        (["use_backend %[path,map(absent.map)]", "default_backend web"], {"a-p2p", "be-a", "web"}, {"a-p2p", "be-a"}),
+        (["use_backend be-%[hdr(host)] if { src 10.0.0.1 }"], {"be-a"}, set()),
+    ],
+)
+def test_a_computed_name_uses_the_backends_that_fit_and_warns_of_those_that_only_fit(rules, used, assumed):
+    configuration = parse("frontend f", *rules, pools=("a-p2p", "be-a", "web"))
+    assert {route.pool for route in configuration.list_routes()} == used
+    warned = {pool for pool in used if any(found.reason == "assumed_in_use" for found in configuration.select(pool).findings)}
+    assert assumed is None or warned == assumed
+
+
 def test_a_hostile_regular_expression_is_matched_in_linear_time():
     assert choose(parse("frontend f", "use_backend api if { path_reg ^/(a+)+$ }"), f"/{'a' * 5000}b") == ([None], [])
 

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
 
+from simulator.importers.proxies.haproxy.computed_names import ComputedNames
 from simulator.importers.proxies.haproxy.conditions import ALWAYS, OPEN, Acls
 from simulator.importers.proxies.haproxy.rules import REQUEST_FIELDS, Passage, RequestRules, read_from, split_condition
 from simulator.importers.proxies.haproxy.samples import Format, Sample, Samples, State, remove_port
@@ -57,6 +58,7 @@ class Frontend:
         self.section = section
         lines = section.list_all_lines()
         self.acls = Acls(lines, samples)
+        self.computed_names = ComputedNames(lines, samples)
         self.is_tcp = [line.words[1:] for line in lines if line.words[0] == "mode"][-1:] == [["tcp"]]
         self._fields = ("hello", "hello_sni") if self.is_tcp else REQUEST_FIELDS
         listeners = [listener for line in lines if line.words[0] == "bind" for listener in _list_listeners(line)] or [Listener()]
@@ -85,6 +87,10 @@ class Frontend:
         matches = self._table.match(partial(read_from, state))
         met = (number for number in matches.list_numbers() if number in self._computed) if self._computed else ()
         return Trace(self, passage, matches, tuple((number, self._computed[number].read(state)) for number in met)), state
+
+    def is_name_open(self, switch: Switch) -> bool:
+        """Whether the name that a rule computes depends on something that is not evaluated, such as a missing map."""
+        return switch.computed is not None and bool(self.rules.doubts.explain(switch.line, ALWAYS, switch.computed.samples))
 
     def _describe(self, request: Request, listener: Listener) -> State:
         name = (remove_port(request.host),) if request.host else None

@@ -1,10 +1,12 @@
 """The routes of an HAProxy configuration, and the one that a request takes."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
 from functools import cache, lru_cache
 from typing import NamedTuple
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.haproxy.computed_names import Globs
 from simulator.importers.proxies.haproxy.conditions import Acls, Requirement
 from simulator.importers.proxies.haproxy.frontends import Frontend, Listener, Switch, Trace
 from simulator.importers.proxies.haproxy.naming import classify, name_route
@@ -21,12 +23,16 @@ _MAX_COMPARISONS = 500_000
 
 
 class Way(NamedTuple):
-    """A route with its frontend and its rule. required: the ACLs that its requests may have to meet."""
+    """A route with its frontend and its rule. required: the ACLs that its requests may have to meet.
+
+    is_assumed: the rule computes a name that is not evaluated, and this pool only fits its fixed parts.
+    """
 
     route: Route
     frontend: Section
     switch: Switch
     required: list[Requirement]
+    is_assumed: bool
 
 
 class Routing:
@@ -102,24 +108,29 @@ class Routing:
         name, kind = name_route(alternatives, written), classify(alternatives)
         if switch.is_default and frontend.is_tcp:
             name = frontend.section.name
-        for pool, keys in (self._list_meant(switch.computed) if switch.computed else {switch.backend: []}).items():
+        globs = frontend.computed_names.list_globs(switch.backend) if switch.computed else frozenset()
+        is_open = frontend.is_name_open(switch)
+        for pool, keys in (self._list_meant(switch.computed, globs) if switch.computed else {switch.backend: []}).items():
             if pool in self._pools:
                 ways = self.ways.setdefault(pool, [])
                 own_name, own_kind = _describe_keys(keys) if keys else (pool if switch.computed and not written else name, kind)
                 route = Route(pool, len(ways), own_name, own_kind, "", switch.line.number)
-                ways.append(Way(route, frontend.section, switch, [each for required in alternatives for each in required]))
+                is_assumed = is_open and not keys and pool not in globs
+                ways.append(Way(route, frontend.section, switch, [each for required in alternatives for each in required], is_assumed))
                 yield ways[-1]
             elif pool in self._backends:
                 self._may_lack_servers.add(switch.line.number)
                 if switch.line is not frontend.section.header:  # a listen section for statistics is no pool
                     self._answering.add(pool)
 
-    def _list_meant(self, name: Format) -> dict[str, list[str]]:
+    def _list_meant(self, name: Format, globs: Globs) -> dict[str, list[str]]:
         """The backends that a computed name may stand for, each with the keys of the map that lead to it."""
         sample, first, last = name.samples[0] if len(name.samples) == 1 else None, name.texts[0], name.texts[-1]
-        self._compare(len(sample.table.entries if sample and sample.table else self._backends))
         if sample is None or sample.table is None:
-            return {backend: [] for backend in self._backends if backend.startswith(first) and backend.endswith(last)}
+            open_globs = [glob for glob in globs if "*" in glob]
+            self._compare(len(globs) + len(self._backends) * max(len(open_globs), 1))
+            return {each: [] for each in self._backends if each in globs or any(fnmatchcase(each, glob) for glob in open_globs)}
+        self._compare(len(sample.table.entries))
         meant: dict[str, list[str]] = {first + value + last: [] for value in (*sample.default, "")}
         for key, value in sample.table.entries:
             meant.setdefault(first + value + last, []).append(key)

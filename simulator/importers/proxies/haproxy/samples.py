@@ -81,22 +81,23 @@ class Samples:
 
     def parse_format(self, text: str) -> Format:
         """A log-format string. Its aliases, such as %H, and variables of the environment are not evaluated."""
-        pieces = _FORMAT.split(text)
-        if any("%" in piece or "$" in piece for piece in pieces[::2]):
+        pieces = split_format(text)
+        if not pieces:
             return Format(("", ""), (None,))
         return Format(tuple(pieces[::2]), tuple(map(self.parse, pieces[1::2])))
 
     def _parse(self, expression: str) -> Sample | None:
-        calls = _split_calls(expression)
+        calls = split_calls(expression)
         fetch = _parse_fetch(*calls[0]) if calls else None
         converters = [self._parse_converter(name, arguments) for name, arguments in calls[1:]]
         if fetch is None or None in converters:
             return None
         name, arguments = calls[-1]
-        table = self._find_map(name, arguments)
+        table = self.find_map(name, arguments)
         return Sample(fetch.fields, (*fetch.converters, *filter(None, converters)), fetch.constant, table, tuple(arguments[1:]))
 
-    def _find_map(self, name: str, arguments: list[str]) -> Map | None:
+    def find_map(self, name: str, arguments: list[str]) -> Map | None:
+        """The table of a converter. None if it is no map, or its file is missing."""
         found = re.fullmatch("map(?:_(str|beg|end|sub|dir|dom|reg))?", name)
         return self.files.read_map(arguments[0], found[1] or "str") if found and len(arguments) in (1, 2) else None
 
@@ -109,11 +110,17 @@ class Samples:
             return lambda text: (text.lstrip(arguments[0]) if name == "ltrim" else text.rstrip(arguments[0]),)
         if name == "regsub" and arguments[1:] == [""] and re.fullmatch(r":(?:\[0-9\]|\\d|\.)[*+]\$?", arguments[0]):
             return _PLAIN_CONVERTERS["host_only"]
-        table = self._find_map(name, arguments)
+        table = self.find_map(name, arguments)
         return (lambda text: table.look_up(text) or tuple(arguments[1:])) if table else None
 
 
-def _split_calls(expression: str) -> list[tuple[str, list[str]]]:
+def split_format(text: str) -> list[str]:
+    """Texts and sample expressions in turn. Empty if it has an alias or a variable of the environment."""
+    pieces = _FORMAT.split(text)
+    return [] if any("%" in piece or "$" in piece for piece in pieces[::2]) else pieces
+
+
+def split_calls(expression: str) -> list[tuple[str, list[str]]]:
     """The fetch and the converters, each with its arguments. Empty if the expression cannot be parsed."""
     calls, position = [], 0
     while position < len(expression):

@@ -84,6 +84,8 @@ class Configuration:
             front.add_to(selection, [way.switch for way in ways if way.frontend is front.section])
         for front in fronts[1:]:
             selection.findings.append(finding(f"{front.section.kind} {NAME}", "other_frontend", "", front.section.header.number))
+        if main and all(way.is_assumed for way in ways):
+            selection.findings.append(finding(f"{main.switch.line.words[0]} {OMITTED}", "assumed_in_use", "", main.switch.line.number))
         _add_backend(selection, backend)
         concerned = {None, *self._globals, *sections[:1], *backend.with_defaults()}
         selection.findings += [
