@@ -7,6 +7,8 @@ from simulator.scenarios.traffic_facts import state_traffic
 from simulator.studies.fix.search.course import search
 from simulator.studies.fix.search.evidence import ORIGINAL, Evidence
 from simulator.studies.fix.tasks import SETUP, Measured
+from simulator.studies.fix.verdict.fixes import _summarise_harm
+from simulator.studies.fix.verdict.table import Entry, Sheet
 from simulator.studies.stress.exports.files import list_cells
 from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.study import StressStudy
@@ -112,6 +114,12 @@ def test_a_fix_does_not_rest_on_an_undecided_test():
     assert search_table(shares)[0] == ("remedy",)
     fix, evidence = search_table(shares, flips=[0])
     assert (fix, evidence.goals, evidence.checks) == (None, [1], [0])
+
+
+def test_an_undecided_test_is_not_counted_as_a_further_check():
+    fix, evidence = search_table([(0, 0), (0.2, 0), (0, 0)], flips=[0])
+    summary = _summarise_harm(Sheet(evidence, None), Entry("settings", "A", fix, None, {}))
+    assert evidence.checks == [0] and "none of 0 further" in str(summary)
 
 
 def test_a_fix_must_not_harm_an_undecided_test_or_an_extreme():

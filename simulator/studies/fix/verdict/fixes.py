@@ -112,7 +112,8 @@ def _list_shares(sheet: Sheet, candidate: Candidate, tests: Sequence[int]) -> st
 def _summarise_harm(sheet: Sheet, entry: Entry) -> str:
     if harms := sheet.list_harm(entry):
         return Phrase(N_("It is worse than your setup in {tests}."), tests=listed(sheet.quote(harm.test) for harm in harms))
-    return joined(Phrase(HARMLESS, count=number(len(sheet.evidence.checks))), _name_largest_rise(sheet, entry))
+    further = set(sheet.evidence.checks) - set(sheet.evidence.undecided)  # the table shows undecided tests among the tests
+    return joined(Phrase(HARMLESS, count=number(len(further))), _name_largest_rise(sheet, entry))
 
 
 def _name_largest_rise(sheet: Sheet, entry: Entry) -> str:
