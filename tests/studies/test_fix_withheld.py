@@ -126,8 +126,8 @@ def test_errors_are_counted_within_a_time_only_at_a_known_rate(product, key):
 
 
 def test_a_site_keeps_its_ejection():
-    menu, withheld = sort_remedies(FILES["nginx"], make_log())
-    assert "no_passive_checks" not in menu and withholding.NEVER_EJECTING in withheld
+    menu, _withheld = sort_remedies(FILES["nginx"], make_log())
+    assert "many_fails" in menu and "no_passive_checks" not in menu
 
 
 @pytest.mark.parametrize("policy", ["first", "round_robin"])

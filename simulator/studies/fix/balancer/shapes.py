@@ -39,6 +39,8 @@ def suits_shape(document: ScenarioDocument, remedy: BalancerRemedy) -> bool:
     """Whether the search may consider it."""
     if remedy.kind == SERVERS:
         return True
+    if document.proxy and remedy.key == "no_passive_checks":  # a server that hangs for longer than any test would keep its share
+        return False
     if is_tcp(document):
         return remedy.key in OF_TCP or (remedy.key in MOVING_CONNECTIONS and not _has_primary(document))
     if is_lone_server(document):

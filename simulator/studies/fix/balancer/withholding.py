@@ -20,7 +20,6 @@ UNKNOWN_METHODS = N_("More retries: your log has no HTTP methods, so it is unkno
 ERROR_WINDOWS = {"nginx": ("many_fails", "very_many_fails"), "caddy": ("tolerant_ejection",)}
 """By product, the remedies that count errors within a time. At a higher rate than was guessed, usual errors would eject every server."""
 GUESSED_RATE = N_("Ejection after many errors: the right number depends on your request rate. Add a log, or state the rate.")
-NEVER_EJECTING = N_("No ejection at all (max_fails=0): a server that hangs for long would keep its full share of the requests.")
 RATE_LIMIT = N_("A higher rate limit: it would also let more unwanted traffic through. Raise it yourself if the tested peak is real.")
 
 
@@ -64,4 +63,4 @@ def explain_withholding(site: Site, remedy: BalancerRemedy) -> str:
         return UNKNOWN_METHODS
     if remedy.key in site.rate_dependent:
         return GUESSED_RATE
-    return {"rate_limit": RATE_LIMIT, "no_passive_checks": NEVER_EJECTING}.get(remedy.key, "") if site.has_file else ""
+    return RATE_LIMIT if site.has_file and remedy.key == "rate_limit" else ""
