@@ -1,4 +1,4 @@
-"""The remedies that suit a real pool with one server or a standby, or a TCP pool. Any other would be a risk without a gain that can be shown."""
+"""The remedies that suit a real pool with one server or a standby, or a TCP pool. Any other is a risk without a gain to show for it."""
 
 from simulator.engine.remedy import SERVERS
 from simulator.engine.words import N_
