@@ -36,9 +36,10 @@ def upload(client: Client, address: str, content: bytes, **fields: str):
     return client.post(address, {"file": SimpleUploadedFile("nginx.conf", content), **fields})
 
 
-def import_nginx(client: Client) -> dict[str, str]:
-    """The source of a search."""
-    return {"scenario": upload(client, "/api/recordings/proxy-config/", NGINX, upstream="shop").json()["key"]}
+def import_nginx(client: Client) -> dict[str, object]:
+    """The source of a search. At a guessed rate, retries of errors would be withheld."""
+    key = upload(client, "/api/recordings/proxy-config/", NGINX, upstream="shop").json()["key"]
+    return {"scenario": key, "traffic": {"rate_per_s": 40, "service_ms": 100, "workers": 4}}
 
 
 def test_rest_gives_the_result_of_the_python_api_also_after_a_restart(visitor):
