@@ -64,7 +64,7 @@ def test_the_first_result_of_the_held_out_faults_stays_published():
 def test_the_held_out_results_are_those_of_their_sections():
     held_out = PAGE.partition("\n## Held-out results\n")[2].partition("\n## ")[0]
     (patches,) = re.findall(r"(\d+ of \d+) meet both", PAGE.partition("### Held-out setups")[2].partition("###")[0])
-    agreeing = sum(int(cells[1].split()[0]) for cells in ROWS if re.fullmatch(r"(NGINX|HAProxy) [\d.]+", cells[0]))
+    agreeing = sum(map(int, re.findall(r"^\| (?:NGINX|HAProxy) [\d.]+ \| (\d+) of 40", PAGE, re.M)))
     first = {cells[0]: [cell.strip("*") for cell in cells] for cells in reversed(ROWS)}
     ranges = [first[f"`{name}`, held out"][2] for name in ("datasette", "verdaccio")]
     hits = first["`helpdesk`, held out"][1].partition(" (")[0]
