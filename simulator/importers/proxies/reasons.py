@@ -262,6 +262,7 @@ REASONS = {
     "sites_available": Reason(
         "approximated", N_("sites-enabled has no such files, so those of sites-available were read: {count}. Some may not be in use."), True
     ),
+    "moved_include": Reason("approximated", N_("This path does not exist here, so a shorter one with the same end was read."), True),
     "taken_for_host": Reason(
         "approximated", N_("The name is tested as one host. If a file that was not read has an upstream of that name, use nginx -T."), True
     ),

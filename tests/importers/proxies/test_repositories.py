@@ -44,6 +44,27 @@ def test_available_sites_that_exclude_each_other_are_named():
         upload_zip({"nginx.conf": MAIN, "sites-available/live": SITE, "sites-available/staging": SITE})
 
 
+@pytest.mark.parametrize("is_upload", [False, True])
+@pytest.mark.parametrize("pattern", ["/srv/app/sites/shop.conf", "app/deploy/sites/*.conf"])
+def test_an_include_is_found_by_the_longest_end_of_its_path(pattern, is_upload, tmp_path):
+    main = f"events {{}}\nhttp {{\n  include {pattern};\n}}\n"
+    files = {"nginx.conf": main, "sites/shop.conf": SITE, "shop.conf": SITE.replace("shop", "blog")}
+    write_files(tmp_path, files)
+    setup = upload_zip(files) if is_upload else read_proxy_setup(str(tmp_path), None)
+    assert setup.configuration.names() == ["shop"]
+    assert "moved_include" in list_reasons(setup)
+    document = import_setup(setup)
+    assert make_patch(document, fix_config(document, "two choices"), setup, "main").diff.startswith(b"--- a/sites/shop.conf\n")
+
+
+@pytest.mark.parametrize("pattern", ["/srv/snippets/shop.conf", "/srv/snippets/*.conf"])
+def test_an_include_finds_neither_its_own_file_nor_any_neighbour(pattern, tmp_path):
+    write_files(tmp_path, {"shop.conf": f"include {pattern};\n{SITE}", "blog.conf": SITE.replace("shop", "blog")})
+    setup = read_proxy_setup(str(tmp_path / "shop.conf"), None)
+    assert setup.configuration.names() == ["shop"]
+    assert "not_included" in list_reasons(setup)
+
+
 @pytest.mark.parametrize("text", ["http { include apps/*.conf; }", "import apps/*.conf\n"])
 def test_a_refusal_names_the_include(text):
     with pytest.raises(Mistake, match=r"apps/\*\.conf"):

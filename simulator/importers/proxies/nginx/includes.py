@@ -14,11 +14,12 @@ from simulator.importers.proxies import redaction
 from simulator.importers.proxies.included_files import BACKUP, MAX_COMPARISONS, MAX_FILES, IncludedFiles, too_large
 from simulator.importers.proxies.nginx.syntax import MAX_DEPTH, Node, parse
 from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.source import syntax_error
+from simulator.importers.proxies.source import MAX_BYTES, syntax_error
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 
 _LISTED = 50
+_UNCERTAIN = ("not_included", "sites_available", "moved_include")
 _INCLUDE_COST = 200
 """What each inclusion adds to the expanded size, so that empty files cannot be included without end."""
 _HEADER = re.compile(r"^# configuration file (.+):[ \t]*\n", re.M)
@@ -46,6 +47,7 @@ class Includes:
         self._by_label: dict[str, list[Finding]] = {}
         self._missing: list[Finding] = []
         self._available: dict[str, list[str]] = {}
+        self._moved: dict[str, list[str]] = {}
         self.unread: list[str] = []
 
     def tree(self) -> list[Node]:
@@ -58,7 +60,7 @@ class Includes:
         if not self._by_label:
             for found in self.findings.values():
                 self._by_label.setdefault(found.file, []).append(found)
-            self._missing = [found for found in self.findings.values() if found.reason in ("not_included", "sites_available")][:_LISTED]
+            self._missing = [found for found in self.findings.values() if found.reason in _UNCERTAIN][:_LISTED]
         own = (found for label in dict.fromkeys(["", *labels]) for found in self._by_label.get(label, [])[:_LISTED])
         return list({id(found): found for found in (*own, *self._missing)}.values())
 
@@ -89,6 +91,9 @@ class Includes:
         if not paths and (available := self._find_available(pattern)):
             self.findings[node.label, node.line] = finding("include …", "sites_available", node.label, node.line, count=len(available))
             return available
+        if not paths and (moved := self._find_moved(pattern)):
+            self.findings[node.label, node.line] = finding("include …", "moved_include", node.label, node.line)
+            return moved
         is_complete = bool(paths) or (glob.has_magic(pattern) and (len(self._embedded) > 1 or self._has_folder(pattern)))
         self.findings[node.label, node.line] = (
             finding("include …", "included", node.label, node.line, count=len(paths))
@@ -106,6 +111,15 @@ class Includes:
             self._available[pattern] = [path for path in found if not BACKUP.search(path)]
             self._refuse_alternatives(self._available[pattern])
         return self._available.get(pattern, [])
+
+    def _find_moved(self, pattern: str) -> list[str]:
+        """A repository is deployed below folders that it does not have itself, so the longest end of the path that exists counts."""
+        if pattern not in self._moved:
+            found = (self._files.find(self._files.locate(ending), takes_sites=False) for ending in _list_endings(pattern))
+            paths = next(filter(None, found), [])
+            is_includer = any(pattern.encode() in self._files.peek(path, MAX_BYTES) for path in paths[:MAX_FILES])
+            self._moved[pattern] = [] if is_includer else paths
+        return self._moved[pattern]
 
     def _refuse_alternatives(self, paths: list[str]) -> None:
         """Sites with the same upstream, as for staging and production, cannot all be enabled, and nothing shows which one is."""
@@ -148,3 +162,10 @@ class Includes:
         nodes, size = self._parsed[path]
         self._files.take(size + _INCLUDE_COST)
         return nodes
+
+
+def _list_endings(pattern: str) -> list[str]:
+    """The longest first. A wildcard keeps a folder, since it would otherwise match any file."""
+    parts = pattern.split("/")[-MAX_DEPTH:]
+    endings = [parts[start:] for start in range(1, len(parts))]
+    return ["/".join(ending) for ending in endings if not glob.has_magic(ending[0])]
