@@ -82,6 +82,17 @@ def test_a_stream_is_chosen_by_its_port():
     assert (choose(text, "db:6379", "", "")[:2], choose(text, "", "", "")[:2]) == (("b", False), ("ab", False))
 
 
+@pytest.mark.parametrize(("status", "kind"), [("418", Kind.SPECIFIC), ("543", Kind.SPECIFIC), ("502 =200", Kind.SIDE)])
+def test_an_inherited_error_page_for_a_status_of_ones_own_gets_ordinary_requests(status, kind):
+    text = f"""
+    error_page {status} @api;
+    server {{
+      location / {{ proxy_pass http://a; }}
+      location /api {{ return {status[:3]}; }}
+      location @api {{ proxy_pass http://a; }} }}"""
+    assert [route.kind for route in parse(text).list_routes()] == [Kind.CATCH_ALL, kind]
+
+
 def test_routes_have_the_users_names_and_a_kind():
     text = """
     map $cookie_beta $pool { default a; 1 b; }

@@ -11,6 +11,7 @@ from simulator.importers.proxies.nginx.variables import cut_path, read_name
 
 _MAX_URI_CHANGES = 10
 _ELSEWHERE = ("http://", "https://", "$scheme")
+_FAILURES = {"500", "502", "503", "504"}
 _REDIRECTS = {"redirect": "302", "permanent": "301"}
 
 
@@ -284,7 +285,7 @@ class Journey:
 
 def list_fallbacks(scope: Scope) -> list[Rule]:
     """The directives that hand on ordinary requests, unlike an error page for a failed server."""
-    pages = [rule for rule in scope.own.get("error_page", ()) if any(word.startswith("4") for word in rule.words[:-1])]
+    pages = [rule for rule in scope.settings.get("error_page", ()) if set(filter(str.isdigit, rule.words)) - _FAILURES]
     return [*scope.own.get("try_files", ()), *pages]
 
 

@@ -30,7 +30,7 @@ _HARMLESS = re.compile(
     r"recursive_error_pages|auth_request_set|auth_basic_user_file|lua_\w+|js_(?:import|path|set|var)|"
     r"(?:init|init_worker|log|header_filter|body_filter)_by_lua\w*|"
     r"\*_(?:(?:set|hide|pass|ignore)_\w+|http_version|redirect|cookie_\w+|ssl\w*|\w*buffer\w*|\w*temp_\w+|param|index|split_path_info|"
-    r"cache_\w+|no_cache|bind|protocol|method|force_ranges)"
+    r"cache_\w+|no_cache|store\w*|bind|protocol|method|force_ranges)"
 )
 _REASONS = (
     (r"if|return|rewrite|break|try_files|internal|limit_except|valid_referers", "routing"),
