@@ -3,9 +3,11 @@
 import pytest
 import yaml
 
+from simulator.importers.proxies.envoy.options import derive
 from simulator.importers.proxies.envoy.selection import Configuration
 from simulator.importers.proxies.routing import Kind, Request
 from simulator.scenarios.mistake import Mistake
+from tests.importers.proxies.sites import envoy, patch
 
 OWN = "own response"
 ALL = {"prefix": "/"}
@@ -131,6 +133,22 @@ def test_a_position_selects_the_settings_of_its_route():
     ]
     selections = [configuration.select("a", position) for position in (0, 1, None)]
     assert [each.words[1] for own in selections for each in own.directives if each.words[0] == "timeout"] == ["1s", "2s", "3s"]
+
+
+@pytest.mark.parametrize(
+    ("stream", "timeout_ms"), [({}, None), ({"grpc_timeout_header_max": "0s"}, None), ({"max_stream_duration": "40s"}, 40_000)]
+)
+def test_a_stream_duration_takes_the_place_of_the_timeout(stream, timeout_ms):
+    selection = parse_routes(to("a", timeout="3s", max_stream_duration=stream)).select("a")
+    assert derive(selection.directives, 0).options["timeout_ms"] == timeout_ms
+
+
+def test_a_longer_timeout_is_written_where_it_takes_effect(tmp_path):
+    patched = patch(envoy({"/": {"max_stream_duration": {"max_stream_duration": "10s"}}}), tmp_path, timeout_ms=30_000)
+    assert yaml.safe_load(patched)["virtual_hosts"][0]["routes"][0]["route"] == {
+        "cluster": "app",
+        "max_stream_duration": {"max_stream_duration": "30s"},
+    }
 
 
 def test_clusters_that_envoy_itself_calls_are_not_in_use():

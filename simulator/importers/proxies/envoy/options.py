@@ -1,6 +1,6 @@
 """Derives load balancer options from Envoy's fields. Defaults: the v3 API, config.cluster, config.core and config.route."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from simulator.importers.proxies.derivation import (
     MAX_RETRIES,
@@ -24,6 +24,7 @@ from simulator.systems.load_balancer.config.resilience import HealthChecks
 DEFAULT_LIMIT = 1024
 IDLE_TIMEOUT_MS = 3_600_000
 THRESHOLDS = "circuit_breakers.thresholds"
+STREAM = "max_stream_duration"
 _PER_HOST = "circuit_breakers.per_host_thresholds.max_connections"
 STRATEGIES = {
     "ROUND_ROBIN": "smooth_weighted_round_robin",
@@ -69,9 +70,15 @@ PLAIN_FIELDS: dict[str, tuple[str, Range, float]] = {
 """The options that correspond to one field each: its path, its range, and the field's value for an option of 1."""
 
 
-def plain_fields(is_tcp: bool) -> dict[str, tuple[str, Range, float]]:
-    """PLAIN_FIELDS for a route or a TCP proxy. The latter refuses connections beyond `max_connections` and ignores `max_requests`."""
-    return PLAIN_FIELDS | ({"breakers.max_requests": (f"{THRESHOLDS}.max_connections", counts(0, 10**9), 1)} if is_tcp else {})
+def plain_fields(directives: Iterable[Directive]) -> dict[str, tuple[str, Range, float]]:
+    """PLAIN_FIELDS for the route or TCP proxy that has these directives."""
+    names = {directive.words[0].partition(".")[0] for directive in directives}
+    fields = dict(PLAIN_FIELDS)
+    if "tcp_proxy" in names:  # it refuses connections beyond `max_connections` and ignores `max_requests`
+        fields["breakers.max_requests"] = (f"{THRESHOLDS}.max_connections", counts(0, 10**9), 1)
+    if STREAM in names:  # even an empty one turns `timeout` off: FilterUtility::finalTimeout in source/common/router/router.cc
+        fields["timeout_ms"] = (f"{STREAM}.{STREAM}", TIMES, 1)
+    return fields
 
 
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
@@ -85,7 +92,7 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
         reader.note(entry, reason, " ".join(entry.words[:2]))
         reader.skip(entry)
     _defaults(reader)
-    for option, (path, bounds, scale) in plain_fields(bool(reader.all("tcp_proxy"))).items():
+    for option, (path, bounds, scale) in plain_fields(reader.directives).items():
         if (value := reader.setting(path, bounds, option)) is not None:
             is_off = not value and bounds is TIMES
             reader.set({option: None if is_off else bool(value) if bounds is SWITCH else value / scale if scale > 1 else value})
@@ -104,12 +111,13 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
 
 def _defaults(reader: Reader) -> None:
     is_tcp = bool(reader.all("tcp_proxy"))
+    has_timeout = not (is_tcp or present(reader, STREAM, "timeout_ms"))
     reader.set(
         {
             "panic_share": 0.5,
             "breakers.max_requests": DEFAULT_LIMIT,
             "breakers.max_retries": 3,
-            "timeout_ms": None if is_tcp else 15_000,
+            "timeout_ms": 15_000 if has_timeout else None,
         }
     )
     if present(reader, f"{THRESHOLDS}.retry_budget", "retries.budget"):
@@ -118,7 +126,7 @@ def _defaults(reader: Reader) -> None:
         reader.set({"panic_share": 0})
     else:
         reader.assume("healthy_panic_threshold: 50")
-    if not is_tcp and not reader.all("timeout"):
+    if has_timeout and not reader.all("timeout"):
         reader.assume("timeout: 15s")
     if below(reader, "retry_policy") and not reader.all(f"{THRESHOLDS}.max_retries") and "retries.budget" not in reader.derived.options:
         reader.assume("max_retries: 3")

@@ -101,12 +101,14 @@ _GROUPS = (
     "retry_policy",
     "retry_back_off",
     "token_bucket",
+    "max_stream_duration",
     *LB_CONFIGS,
 )
 _IGNORED = (
     (r"max_requests_per_connection|preconnect_policy|http2|common_http_protocol_options\..*", "reuse"),
     (r"health_checks\.(?:http|grpc|tcp|custom)_health_check", "check_content"),
-    (r"lb\..*|hash_policy|.*max_retries|session_state\..*", "no_effect"),
+    (r"lb\..*|hash_policy|.*max_retries|session_state\..*|timeout", "no_effect"),
+    (r"max_stream_duration\.grpc_\w+", "minor"),
     (
         r"health_checks\..+|idle_timeout|.*runtime_key|.*track_remaining|.*_jitter|close_connections.*|ignore_health.*|.*update_merge.*",
         "minor",

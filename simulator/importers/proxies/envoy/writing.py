@@ -6,7 +6,7 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Server, retried
 from simulator.importers.proxies.envoy import vocabulary
 from simulator.importers.proxies.envoy.failures import CODES, GATEWAY_STATUSES, MEANINGS, METHODS
-from simulator.importers.proxies.envoy.options import PLAIN_FIELDS, THRESHOLDS, plain_fields
+from simulator.importers.proxies.envoy.options import PLAIN_FIELDS, STREAM, THRESHOLDS, plain_fields
 from simulator.importers.proxies.methods import IDEMPOTENT
 from simulator.importers.proxies.plan import Goal, Plan, with_assignments
 from simulator.importers.proxies.redaction import UNREADABLE
@@ -141,11 +141,11 @@ def _scope(plan: Plan, path: str) -> Scope:
     """A retry policy is changed where it is, since a new one on the route would replace it as a whole."""
     if path.startswith("retry_policy"):
         return next((step.directive.scope for step in plan.steps if step.directive.words[0].startswith("retry_policy")), "route")
-    return "route" if path == "timeout" else "pool"
+    return "route" if path.startswith(("timeout", STREAM)) else "pool"
 
 
 def _plain_fields(plan: Plan, goal: Goal) -> None:
-    for option, (path, _, scale) in plain_fields(bool(plan.find("tcp_proxy"))).items():
+    for option, (path, _, scale) in plain_fields(step.directive for step in plan.steps).items():
         group, value = option.partition(".")[0], _option(goal.wanted, option)
         is_off = group in _GROUPS and not _option(goal.wanted, f"{group}.on")
         is_required = (group == "health" and not goal.today.health.on and value is not None) or _is_required(goal, option)
