@@ -8,10 +8,13 @@ from simulator.importers.proxies.selection import is_local
 from simulator.scenarios.document import with_config
 from simulator.studies.fix.balancer import shapes
 from simulator.studies.fix.balancer.checks import DEAD_HOST, OF_HTTP
+from simulator.studies.fix.balancer.runs import read_scale
 from simulator.studies.stress.balancer.faults import Window, list_actions
 from simulator.studies.stress.balancer.shape import has_one_server, is_single_point_of_failure, is_tcp
 from simulator.studies.stress.verdict.balancer.names import describe_size
-from tests.studies.fix_searches import find, set_up
+from simulator.systems.load_balancer.remedies.health import list_remedies
+from tests.importers.proxies.sites import caddy, traefik
+from tests.studies.fix_searches import find, imported, set_up
 from tests.studies.pool_shapes import ONE_SERVER, TCP, import_text, write_one_server
 from tests.studies.stress_tables import compute, plan_details, pool
 
@@ -160,6 +163,25 @@ def test_a_local_server_becomes_unreachable_only_on_request(product):
 def test_only_a_host_that_can_be_lost_gets_a_connect_timeout(other, has_scenario, is_remote):
     settings, tests, _withheld = list_settings(import_servers("127.0.0.1:81", other, scenario=pool(10, 2) if has_scenario else None))
     assert ["connect_timeout" in settings, DEAD_HOST in tests, "unreachable" in tests] == [is_remote] * 3
+
+
+@pytest.mark.parametrize("has_scenario", [False, True])
+def test_a_guessed_rate_adds_no_spare_server(has_scenario):
+    setup = set_up(imported("nginx", pool(20, 6) if has_scenario else None))[1]
+    withheld = {sentence["template"] for sentence in setup["details"]["withheld"]}
+    assert (setup["adds_only_for_load"], shapes.GUESSED_SIZE in withheld) == (not has_scenario, not has_scenario)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [traefik(healthCheck={"path": "/up", "timeout": "10s"}), caddy("health_uri /up\n\t\thealth_timeout 10s")],
+    ids=["traefik", "caddy"],
+)
+def test_more_frequent_checks_keep_their_timeout(text):
+    document = import_text(text)
+    scale = read_scale(set_up(document)[1])
+    changes = [remedy.config["health"] for remedy in list_remedies(document.options, scale) if remedy.option == "health.interval_ms"]
+    assert {change["timeout_ms"] for change in changes} == {10_000}
 
 
 def test_backups_are_counted_apart():

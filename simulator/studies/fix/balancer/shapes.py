@@ -4,6 +4,7 @@ from simulator.engine.remedy import SERVERS
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.traffic_facts import find_guesses
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.shape import has_one_server, is_tcp
 from simulator.systems.load_balancer.remedies.base import BalancerRemedy
@@ -21,6 +22,7 @@ TCP = N_(
     "Health checks, limits and idle timeouts of a TCP pool: they depend on its protocol. "
     "MySQL, for example, blocks a proxy whose checks only connect."
 )
+GUESSED_SIZE = N_("More servers: the right number depends on your request rate. Add a log, or state the rate.")
 FAILOVER = N_("Another strategy: this pool uses its other servers only if the first cannot take a request, which seems deliberate.")
 PRIMARY = N_("Another strategy, or retries on another server: this pool seems to keep its connections on one server, as for a primary.")
 
@@ -31,8 +33,8 @@ def is_lone_server(document: ScenarioDocument) -> bool:
 
 
 def adds_servers_only_for_load(document: ScenarioDocument) -> bool:
-    """A second instance of an application, or another database server, takes more than a line in the proxy's file."""
-    return is_lone_server(document) or is_tcp(document)
+    """A second instance of an application or database takes more than a line in the proxy's file, and a guessed rate sizes no pool."""
+    return is_lone_server(document) or is_tcp(document) or "rate_per_s" in find_guesses(document)
 
 
 def suits_shape(document: ScenarioDocument, remedy: BalancerRemedy) -> bool:
@@ -56,6 +58,7 @@ def explain_shape(document: ScenarioDocument) -> list[Phrase]:
         NO_WAITING: is_lone and cannot_wait,
         ONLY_SERVER: is_lone,
         TCP: is_tcp(document) and not is_lone,
+        GUESSED_SIZE: adds_servers_only_for_load(document) and not (is_lone or is_tcp(document)),
         FAILOVER: _fails_over(document) and not (is_lone or is_tcp(document)),
         PRIMARY: is_tcp(document) and not is_lone and _has_primary(document),
     }

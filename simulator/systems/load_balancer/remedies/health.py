@@ -58,12 +58,13 @@ def _list_frequent_checks(config: Config, scale: Scale) -> Iterator[BalancerReme
     health = config.health
     intervals_ms = {"health_interval": round_up(max(health.interval_ms / MORE_OFTEN, 1))}
     if scale.is_site:
-        least_ms = SITE_INTERVAL_MS if health.after_result else SITE_TIMEOUT_MS  # otherwise the timeout cannot exceed the interval
+        # Unless a check waits for the result of the last, its timeout cannot exceed the interval.
+        least_ms = SITE_INTERVAL_MS if health.after_result else max(SITE_TIMEOUT_MS, health.timeout_ms)
         intervals_ms = {"shortest_health_interval": least_ms} | {key: ms for key, ms in intervals_ms.items() if ms > least_ms}
     for key, interval_ms in reversed(intervals_ms.items()):
         if interval_ms > health.interval_ms:
             continue
-        timeout_ms = min(health.timeout_ms, max(interval_ms, SITE_TIMEOUT_MS if scale.is_site else 0))
+        timeout_ms = health.timeout_ms if scale.is_site else min(health.timeout_ms, interval_ms)
         yield BalancerRemedy(
             key,
             N_("With a health check every {time}"),
