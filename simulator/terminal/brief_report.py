@@ -20,28 +20,26 @@ from simulator.terminal.stress_report import STATES, format_legend, write_cells,
 
 MAX_LINES = 25
 FIRST_WARNINGS, MAX_WARNINGS = 1, 8
-CAUSES_SHOWN, ROUTES_LISTED = 3, 4
+CAUSES_SHOWN, ROUTES_LISTED, ASSUMPTIONS_SHOWN = 3, 4, 2
 
 
 class Room(NamedTuple):
-    """What a page has room for. warnings: how many of the first. has_extras: a cause's details, and the rows of other fixes."""
+    """What a page has room for. warnings: how many of the first. has_extras: a cause's details, a fix's assumptions, other fixes."""
 
     warnings: int = 0
     has_commands: bool = False
     has_extras: bool = False
 
 
-def fit_page(write: Callable[[Room], Page], warnings: int, extra_lines: int) -> Page:
+def fit_page(write: Callable[[Room], Page], found: Stress | FixSearch, extra_lines: int = 0) -> Page:
     """The fullest page that fits. The first warnings matter most, and then the next command. extra_lines: those that do not count."""
+    if found.result.subject == "pools":  # each pool adds a row anyway, and the warnings list those that are not tested
+        return write(Room(MAX_WARNINGS, True, True))
+    warnings = len(found.warnings)
     counts = range(min(warnings, MAX_WARNINGS), -1, -1)
     ample = [Room(count, True, has_extras) for has_extras in (True, False) for count in counts if count >= min(warnings, FIRST_WARNINGS)]
     rooms = [*ample, *map(Room, counts)]
     return next((page for page in map(write, rooms) if len(page) - extra_lines <= MAX_LINES), None) or write(Room())
-
-
-def count_pool_lines(result: StressResult | FixResult) -> int:
-    """The further lines that several pools may take. What is not tested is among the warnings, and must be listed."""
-    return len(result.rows) + MAX_LINES if result.subject == "pools" else 0
 
 
 def write_brief_stress(page: Page, found: Stress, measure: Measure, room: Room) -> None:
@@ -74,6 +72,8 @@ def write_brief_search(page: Page, found: FixSearch, fix: Fix | None, room: Room
         page.item(Tone.WARNING, warning)
     if fix and (outcome := _format_outcome(result, fix)):
         page.item(Tone.BAD if fix.remaining else Tone.NOTE, outcome)
+    if fix and fix.assumptions and room.has_extras:
+        page.item(Tone.NOTE, f"Assumes: {' '.join(fix.assumptions[:ASSUMPTIONS_SHOWN])}")
     _write_guesses(page, result)
     _write_warnings(page, found, room)
     return diff_lines

@@ -136,3 +136,10 @@ def test_a_finished_search_is_concluded_from_what_is_stored(load):
     stored = study.load(study.dump(results | study.seal(results)))
     assert study.conclude(stored).document() == study.conclude(results).document()
     assert sum(group["count"] for group in study.watch(stored, "pool-2", "crash").document["config"]["servers"]) == 2
+
+
+@pytest.mark.slow
+def test_the_verdict_says_why_nothing_could_be_tried_for_a_pool(load):
+    text = TRAEFIK.replace("service: api\n", "service: api\n      middlewares: [elsewhere]\n")
+    reason = conclude(FixStudy, load(text, "api").document).withheld[-1]
+    assert reason in conclude(FixStudy, load(text).document).caveat

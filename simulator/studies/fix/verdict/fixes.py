@@ -117,9 +117,9 @@ def _summarise_harm(sheet: Sheet, entry: Entry) -> str:
 
 
 def _name_largest_rise(sheet: Sheet, entry: Entry) -> str:
-    """A rise within the tolerance is no harm, but the table shows it."""
+    """A rise within the tolerance is no harm, but the tables show it."""
     rises = []
-    for test in (*sheet.evidence.table, *sheet.evidence.undecided):
+    for test in (*sheet.evidence.table, *sheet.evidence.checks):
         before, after = (sheet.evidence.find("confirm", row, test) for row in (ORIGINAL, entry.candidate))
         if before and after and after.share > before.share and sheet.format(after) != sheet.format(before):
             rise = Phrase(LARGEST_RISE, test=sheet.name(test), before=sheet.format(before), after=sheet.format(after))

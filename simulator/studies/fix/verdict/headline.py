@@ -68,7 +68,8 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
         if sheet.list_passed(own) == sheet.evidence.goals:
             return Phrase(N_("Each test had {seeds} runs. Another fault, or a larger one, may still break it."), **values)
         tried = sheet.evidence.count_candidates()
-        return counted(tried, NONE_BETTER, **values) if tried else Phrase(N_("No remedy applies that is not locked or withheld."))
+        untried = joined(Phrase(N_("No remedy applies that is not locked or withheld.")), *sheet.texts.withheld[-1:])
+        return counted(tried, NONE_BETTER, **values) if tried else untried
     template = N_("Fix {letter} is worse than your setup: {harm}.")
     # Only a search of an earlier release has such a fix.
     warnings = [Phrase(template, letter=fix.letter, harm=sheet.describe_harm(harm)) for fix in fixes for harm in sheet.list_harm(fix)[:1]]

@@ -193,7 +193,7 @@ exit codes:
 
     def _format_briefly(self, found: "FixSearch", targets: Targets) -> str:
         """With the fix that --fix names, or else the recommended one."""
-        from simulator.terminal.brief_report import Room, count_pool_lines, fit_page, write_brief_search
+        from simulator.terminal.brief_report import Room, fit_page, write_brief_search
         from simulator.terminal.page import Page
 
         key = self.options["fix"] or found.result.best
@@ -208,7 +208,7 @@ exit codes:
                 page.command(purpose, command)
             return page
 
-        return fit_page(write, len(found.warnings), diff_lines + count_pool_lines(found.result)).render()
+        return fit_page(write, found, diff_lines).render()
 
     def _suggest(self, found: "FixSearch", targets: Targets) -> Iterator[tuple[str, str]]:
         from simulator.terminal.fix_report import has_patch, name_fix

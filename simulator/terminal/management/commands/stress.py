@@ -108,7 +108,7 @@ exit codes:
             )
 
     def _format(self, found: "Stress") -> str:
-        from simulator.terminal.brief_report import Room, count_pool_lines, fit_page, write_brief_stress
+        from simulator.terminal.brief_report import Room, fit_page, write_brief_stress
         from simulator.terminal.page import Page
         from simulator.terminal.stress_report import write_outcome, write_stress
 
@@ -128,7 +128,7 @@ exit codes:
             return finish(page, commands[: 2 if result.subject == "pools" else room.has_commands])
 
         if is_brief(self.options, result.subject):
-            return fit_page(write_briefly, len(found.warnings), count_pool_lines(result)).render()
+            return fit_page(write_briefly, found).render()
         page = Page(fit_screen(self.screen))
         write_stress(page, result, measure)
         page.section("Next")

@@ -101,10 +101,11 @@ def _add_verdict(result: FixResult, overview: Overview, found: Found, reports: M
     limits = joined(
         overview.name_single_servers(), overview.explain_refusals(reports), result.missing_fact.text if result.missing_fact else ""
     )
+    offers = joined(_name_short_pools(result, overview, found), _name_alternatives(overview, found))
     return replace(
         result,
         headline=report.headline,
-        caveat=joined(limits, _name_short_pools(result, overview, found), _name_alternatives(overview, found), name_restrictions(result)),
+        caveat=joined(limits, _name_untried(overview, found), offers, name_restrictions(result)),
         withheld=overview.merge_sentences({pool: own.withheld for pool, own in found.items()}),
         report=report,
         passed=passed,
@@ -130,6 +131,13 @@ def _list_claims(result: FixResult, found: Found, passed: bool | None) -> list[s
         gain = Phrase(N_("no setting helps, but more servers improve {pools} of {all} pools"), pools=number(len(fixes)), all=total)
     rest = counted(len(failing), _STILL) if failing else Phrase(N_("then none fails a test"))
     return [Phrase(N_("{first}; {second}"), first=gain, second=rest), gain]
+
+
+def _name_untried(overview: Overview, found: Found) -> str:
+    """With the first one's reason. A pool's last reason is the most specific."""
+    pools = [pool for pool, own in found.items() if own.withheld and not own.candidates]
+    template = N_("Nothing could be tried for {names}. {reason}")
+    return Phrase(template, names=overview.list_names(pools), reason=found[pools[0]].withheld[-1]) if pools else ""
 
 
 def _name_short_pools(result: FixResult, overview: Overview, found: Found) -> str:
