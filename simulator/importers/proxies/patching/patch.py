@@ -2,7 +2,7 @@
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
@@ -102,13 +102,14 @@ class Patcher:
     def __init__(self, document: ScenarioDocument, wanted: Config, setup: ProxySetup, name: str, patched: Files | None = None) -> None:
         self._document, self._wanted, self._setup, self._name = document, wanted, setup, name
         is_dump = any(original.file not in setup.files for original in setup.selection.originals)
-        self._files = patched or (_split_dump(setup.files[MAIN]) if is_dump else setup.files)
+        originals = _split_dump(setup.files[MAIN]) if is_dump else setup.files
+        self._files = patched or originals
         self._old = self._parse(self._files)
         if patched:
             self._setup = replace(setup, configuration=self._old, selection=reread_pool(setup, self._old).selection, files=patched)
         stored_edits = PRODUCTS[setup.product].edits(plan_patch(document, wanted)[0])
         public = [setup.selection.host, *(edit.add for edit in stored_edits)]  # a new health check sends the site's name
-        self._private = list_private_words(self._files.values(), " ".join(public))
+        self._private = list_private_words(originals.values(), " ".join(public))
 
     def write(self) -> Written:
         """The diff and notes on it. Raises Mistake."""
@@ -125,8 +126,9 @@ class Patcher:
             raise Mistake("file", _ONLY_SERVERS)
         return self._write_diffs(without, [*notes, Phrase(LEFT_OUT)], is_whole=False)
 
-    def write_all(self, files: Files, notes: list[Phrase]) -> Written:
-        """One diff for `files`, which several patches have changed. Its lines may move, which must not change any pool."""
+    def write_all(self, files: Files, notes: list[Phrase], later: Sequence["Patcher"]) -> Written:
+        """One diff for `files`, which this and the later patchers have changed. Its lines may move, which must not change any pool."""
+        self._private = self._private.intersection(*(patcher._private for patcher in later))
         written = self._write_diffs(files, notes, is_whole=False)
         if written.files != files and self._derive_all(written.files) != self._derive_all(files):
             raise Mistake("file", UNVERIFIED)

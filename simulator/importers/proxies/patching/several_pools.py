@@ -28,7 +28,7 @@ class PoolFix(NamedTuple):
 def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch:
     """A pool that cannot be patched is left out with a note. name: the main file's path in the diff. Raises Mistake if none can be."""
     setups = [follow_scenario(_find_pool(setup, fix), fix.document) for fix in fixes]
-    first: Patcher | None = None
+    patchers: list[Patcher] = []
     files, notes, errors = None, [], []
     for fix, pool in zip(fixes, setups, strict=True):
         try:
@@ -38,11 +38,12 @@ def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch
             errors.append(error)
             notes.append(Phrase(_LEFT_OUT, name=fix.name, cause=error.sentence))
             continue
-        first, files = first or patcher, written.files
+        patchers.append(patcher)
+        files = written.files
         notes += written.notes
-    if first is None or files is None:
+    if files is None:
         raise errors[0]
-    whole = first.write_all(files, notes)
+    whole = patchers[0].write_all(files, notes, patchers[1:])
     return Patch(whole.diff, list(dict.fromkeys(whole.notes)), Source(setup.files[MAIN]).encoding)
 
 
