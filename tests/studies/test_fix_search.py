@@ -236,6 +236,16 @@ def test_the_next_best_candidate_takes_the_place_of_one_that_the_fresh_seeds_wit
     assert run(system, [item("least"), item("retry")]).settings.candidate == ("least",)
 
 
+def test_a_search_whose_candidates_are_all_withdrawn_runs_again_without_their_remedies():
+    def system(remedies, phase):
+        is_strong = "strong" in remedies
+        hang = FINE if is_strong else 0.03 if "modest" in remedies else 0.08
+        return {"hang": hang, "storm": 0.9 if is_strong and phase == "confirm" else 0.02}
+
+    menu = [*(item(f"with{number}", "strong") for number in range(4)), item("strong"), item("modest")]
+    assert run(system, menu).settings.candidate == ("modest",)
+
+
 @pytest.mark.parametrize("needed", [1, 2, 7, 20])
 def test_the_second_fix_has_the_fewest_servers(needed):
     def system(remedies, phase):

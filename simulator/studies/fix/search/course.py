@@ -103,9 +103,16 @@ class _Search:
 
     def _find_settings(self, rounds: int) -> Candidate:
         """Returns the fix before pruning: a change that it does not need may save servers."""
+        fix, withdrawn = self._search_menu(self._menu, rounds)
+        if withdrawn:  # it led the search away from the other remedies
+            fix, _withdrawn = self._search_menu(self._menu.omit(withdrawn), rounds)
+        return fix
+
+    def _search_menu(self, menu: Menu, rounds: int) -> tuple[Candidate, Candidate]:
+        """The fix before pruning. If the fresh seeds leave none, also the best candidate, which they withdrew."""
         evidence, outcome, best = self._evidence, self._outcome, ORIGINAL
         earlier = outcome.settings
-        for best in improve(evidence, self._menu, ORIGINAL, rounds, self._finalists):
+        for best in improve(evidence, menu, ORIGINAL, rounds, self._finalists):
             outcome.settings = Found(best) if best else earlier
             self._advance()
         for candidate in islice(self._rank_harmless(best), ATTEMPTS):
@@ -115,9 +122,9 @@ class _Search:
                 outcome.settings = earlier
                 self._offer(found)
                 self._advance(2)
-                return candidate
+                return candidate, ORIGINAL
         outcome.settings = earlier
-        return ORIGINAL
+        return ORIGINAL, best
 
     def _rank_harmless(self, best: Candidate) -> Iterator[Candidate]:
         """The candidates with settings only that help and did no harm in the search, from `best` on."""

@@ -33,6 +33,10 @@ class Menu:
             yield key, self.combine(candidate, [key])
             yield key, self.combine(candidate, [*companions, key])
 
+    def omit(self, keys: Candidate) -> "Menu":
+        """The menu without these remedies and those that require them."""
+        return Menu(item for key, item in self._items.items() if key not in keys and item.get("requires") not in keys)
+
     def list_ladders(self) -> list[list[str]]:
         """The keys that add servers, for each setting from the fewest."""
         ladders: dict[str, list[str]] = {}
