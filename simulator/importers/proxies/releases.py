@@ -1,6 +1,7 @@
 """Which release of a proxy the planned lines need.
 
 The common releases need no mention: NGINX 1.18, HAProxy 2.2, Caddy 2.6, Traefik 2.11 and 3.x, and any maintained Envoy.
+Older HAProxy releases matter only for a file that 2.1 would reject.
 """
 
 import re
@@ -8,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.haproxy import versions
 from simulator.importers.proxies.plan import Goal, Plan
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES, Directive, ProductKey, ProxyOrigin
@@ -20,6 +22,12 @@ _LOST_BODY = N_(
 )
 _KEEPS_BODIES = "2.11.2"
 _INTRODUCED: dict[ProductKey, dict[str, str]] = {
+    "haproxy": {
+        "1.6": r"option redispatch -?[0-9]",
+        "1.8": r"default-server .*\b(?:check|observe)\b",
+        "2.0": r"retry-on|http-request disable-l7-retry|balance random",
+        "2.2": r"http-check send ",
+    },
     "caddy": {
         "2.7": r"(?:lb_policy|fallback) (?:weighted_round_robin|client_ip_hash|query)|fallback",
         "2.8": r"health_passes|health_fails",
@@ -46,6 +54,10 @@ class Requirement(NamedTuple):
 
 def find_requirement(origin: ProxyOrigin, plan: Plan, goal: Goal) -> Requirement | None:
     """The newest release that the plan needs. None if the common ones will do, or if the file shows that the user has it."""
+    if origin.product == "haproxy" and not any(
+        directive.words[::2] == [versions.KEY, versions.BEFORE_2_1] for directive in origin.directives
+    ):
+        return None
     needed = list(_list_requirements(origin.product, plan.directives()))
     goals = [goal, *(sibling.goal for sibling in plan.siblings.values() if sibling.goal)]
     if origin.product == "caddy" and any(map(_needs_kept_bodies, goals)):

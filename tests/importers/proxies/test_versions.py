@@ -8,6 +8,7 @@ from simulator.importers.proxies.scenario import config_of
 from simulator.scenarios.document import merged
 from tests.importers.proxies.patching import fix_config, import_file
 from tests.importers.proxies.reading import SAMPLES
+from tests.importers.proxies.sites import haproxy
 
 RETRY = {"retries": {"retries": 1, "retry_on": ["refused", "crashed", "timeout"]}}
 EJECT = {"outliers": {"on": True}}
@@ -46,6 +47,20 @@ def test_caddy_must_keep_the_body_of_a_retried_request(line, change, version):
     config = read_back(document, merged(document.config, change))
     assert find_needed_version(document, config_of(config)) == version
     assert any("2.11.2" in note for note in list_notes(document, config)) == bool(version)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "remedy", "version"),
+    [
+        ("", "", "statuses", ""),
+        ("timeout connect 5s", "contimeout 5000", "statuses", "2.0"),
+        ("frontend web", "frontend web :8080", "two choices", "2.0"),
+        ("frontend web", "frontend web :8080", "least connections", ""),
+    ],
+)
+def test_an_old_haproxy_file_needs_no_newer_release_unnoticed(old, new, remedy, version):
+    document, _setup = import_file(haproxy().replace(old, new))
+    assert find_needed_version(document, config_of(fix_config(document, remedy))) == version
 
 
 @pytest.mark.parametrize(

@@ -114,7 +114,7 @@ def _strategy(reader: Reader, version: str) -> None:
     strategy = strategy_of(words, hash_type is not None and "consistent" in hash_type.words)
     if version == versions.SINCE_3_4:
         reader.derived.variants["haproxy_random"] = {"rate_breaks_ties": True}
-    elif version != versions.BEFORE_3_3 and strategy.get("draws", 1) != 1:
+    elif version not in (versions.BEFORE_2_1, versions.BEFORE_3_3) and strategy.get("draws", 1) != 1:
         reader.assume("balance random", "random_ties")
     reader.set({"strategy": strategy | reader.derived.variants.get(name_of(strategy), {})})
     reader.derived.strategy = " ".join(words)
