@@ -76,6 +76,13 @@ def test_a_map_may_have_hundreds_of_pools():
     assert choose(text) == ("", True, set())
 
 
+def test_the_method_chooses_among_the_upstreams_that_are_named_after_it():
+    upstreams = "".join(f"upstream to_{name} {{ server 192.0.2.1; }}" for name in ("GET", "POST", "db"))
+    configuration = parse(upstreams + "server { location / { proxy_pass http://to_$request_method; } }")
+    assert [route.pool for route in configuration.list_routes()] == ["to_GET", "to_POST"]
+    assert [route.pool for route in configuration.choose_route(Request("shop.test", "/", "POST")).routes] == ["to_POST"]
+
+
 def test_a_stream_is_chosen_by_its_port():
     text = "stream { server { listen 5432; proxy_pass a; } server { listen 6379; proxy_pass b; } }"
     assert [route.name for route in parse(text).list_routes()] == [":5432", ":6379"]

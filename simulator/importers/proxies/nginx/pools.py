@@ -74,6 +74,8 @@ class Pools:
         elif len(targets) == 1:
             self._certain.add(id(route))
         names = dict.fromkeys(filter(None, (self.find_pool(route, url) for url in urls)))
+        if "request_method" in route.node.raw[1]:  # a method without an upstream is an error, not a host
+            names = {name: None for name in names if name in self.upstreams} or names
         for name in names or [route.node.arguments[0]]:
             self.routes.setdefault(name, []).append(route)
 

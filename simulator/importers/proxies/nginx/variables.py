@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 from itertools import islice
 
+from simulator.importers.proxies.methods import METHODS
 from simulator.importers.proxies.nginx.syntax import Node
 
 MAX_VALUES, MAX_LENGTH, MAX_SUBSTITUTIONS = 1000, 500, 10
@@ -20,7 +21,7 @@ class Variables:
 
     def __init__(self, top: list[Node], nodes: Iterable[tuple[Node, tuple[Node, ...]]]) -> None:
         self._top = top
-        self._tables: Values = {}
+        self._tables: Values = {"request_method": list(METHODS)}
         self._in_server: dict[int, Values] = {}
         self._assigned: dict[int, tuple[Values, Values]] = {}
         for node, blocks in nodes:
