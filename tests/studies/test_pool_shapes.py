@@ -13,7 +13,7 @@ from simulator.studies.stress.balancer.faults import Window, list_actions
 from simulator.studies.stress.balancer.shape import has_one_server, is_single_point_of_failure, is_tcp
 from simulator.studies.stress.verdict.balancer.names import describe_size
 from simulator.systems.load_balancer.remedies.health import list_remedies
-from tests.importers.proxies.sites import caddy, traefik
+from tests.importers.proxies.sites import caddy, haproxy, traefik
 from tests.studies.fix_searches import find, imported, set_up
 from tests.studies.pool_shapes import ONE_SERVER, TCP, import_text, write_one_server
 from tests.studies.stress_tables import compute, plan_details, pool
@@ -182,6 +182,12 @@ def test_more_frequent_checks_keep_their_timeout(text):
     scale = read_scale(set_up(document)[1])
     changes = [remedy.config["health"] for remedy in list_remedies(document.options, scale) if remedy.option == "health.interval_ms"]
     assert {change["timeout_ms"] for change in changes} == {10_000}
+
+
+@pytest.mark.parametrize(("hash_type", "offered"), [("map-based", "ring_hash"), ("consistent", "shortest_health_interval")])
+def test_a_pool_that_rehashes_all_clients_gets_a_consistent_hash_instead_of_more_checks(hash_type, offered):
+    document = import_text(haproxy(f"balance source\n  hash-type {hash_type}", server="check inter 10s"))
+    assert list_settings(document)[0] & {"ring_hash", "shortest_health_interval"} == {offered}
 
 
 def test_backups_are_counted_apart():

@@ -8,7 +8,7 @@ from simulator.engine.round_numbers import round_up
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.remedies.base import BalancerRemedy, Scale, hides_retried_errors, sees_requests
-from simulator.systems.load_balancer.remedies.routing import has_affinity
+from simulator.systems.load_balancer.remedies.routing import has_affinity, rehashes_all
 
 STATUSES = [500, 502, 503, 504]
 """Those that every proxy can retry. A 501 would fail on any server."""
@@ -45,10 +45,11 @@ def repeats_more(before: Config, after: Config) -> bool:
 
 
 def moves_clients(before: Config, after: Config) -> bool:
-    """Whether `after` may take a client away from its server because of an error response, in cases where `before` did not."""
+    """Whether `after` may take a client away from its server because of an error response or another server, unlike `before`."""
     is_retried = bool(_list_retried_elsewhere(after) - _list_retried_elsewhere(before))
     is_ejected = bool(_list_ejecting(after) - _list_ejecting(before))  # all errors of one client hit one server
-    return has_affinity(after) and (is_retried or is_ejected)
+    checks_more = after.health.on and (not before.health.on or after.health.interval_ms < before.health.interval_ms)
+    return has_affinity(after) and (is_retried or is_ejected or (checks_more and rehashes_all(after)))
 
 
 def has_long_connect_timeout(config: Config, scale: Scale) -> bool:

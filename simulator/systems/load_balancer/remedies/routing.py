@@ -58,6 +58,11 @@ def hashes_networks(config: Config) -> bool:
     return getattr(config.strategy, "method", "") == "ip" and config.recorded_sources
 
 
+def rehashes_all(config: Config) -> bool:
+    """Whether most clients change their server when one leaves, as with HAProxy's default `hash-type map-based`."""
+    return config.strategy.name == "haproxy_hash" and not getattr(config.strategy, "consistent", True)
+
+
 def find_permission(config: Config) -> Permission | None:
     """That of a remedy which moves clients to other servers."""
     return "no_affinity" if has_affinity(config) else None
@@ -92,11 +97,12 @@ def _list_affinities(config: Config) -> Iterator[BalancerRemedy]:
     if hashes_networks(config):
         title, ring = N_("Hash the whole client address instead of its /24 network"), {"name": "nginx_hash", "method": "consistent"}
         yield BalancerRemedy("address_hash", title, {"strategy": ring}, kind="strategy", setting="strategy", option="strategy.method")
-    if not config.server_cache.on or config.strategy.name == "sticky_cookie":
-        return
-    if config.strategy.name != "ring_hash":
+    hashes_for_cache = config.server_cache.on and config.strategy.name != "sticky_cookie"
+    if rehashes_all(config) or (hashes_for_cache and config.strategy.name != "ring_hash"):
         change = {"strategy": {"name": "ring_hash"}}
         yield BalancerRemedy("ring_hash", N_("Consistent hash"), change, kind="strategy", setting="strategy")
+    if not hashes_for_cache:
+        return
     yield BalancerRemedy(
         "bounded_ring_hash",
         N_("Bounded-load ring hash"),
