@@ -53,3 +53,10 @@ def test_each_pool_has_a_row_and_the_suggested_command_compares_its_strategies(p
     assert re.search(r"\bold\b", text)
     narrowed = next(command for command in suggested(text) if "--upstream" in command)
     assert as_json(*narrowed)["subject"] == "strategies"
+
+
+def test_verbosity_2_lists_each_pools_servers_and_routes(tmp_path):
+    routes = "location / { proxy_pass http://shop; } location /export/ { proxy_pass http://shop; proxy_read_timeout 7s; }"
+    (tmp_path / "nginx.conf").write_text(f"upstream shop {{ server web1.test; server web2.test; }} server {{ {routes} }}")
+    text = piped("stress", "--proxy-config", tmp_path / "nginx.conf", "--tests", "none", "-v", "2", *QUICK)
+    assert re.search(r"shop: web1.test .*web2.test\n +/: .*\n +/export/: .* 7 s\n", text)

@@ -110,6 +110,7 @@ exit codes:
     def _format(self, found: "Stress") -> str:
         from simulator.terminal.brief_report import Room, fit_page, write_brief_stress
         from simulator.terminal.page import Page
+        from simulator.terminal.pool_listing import write_pools
         from simulator.terminal.stress_report import write_outcome, write_stress
 
         result = found.result
@@ -131,6 +132,7 @@ exit codes:
             return fit_page(write_briefly, found).render()
         page = Page(fit_screen(self.screen))
         write_stress(page, result, measure)
+        write_pools(page, found.scenario.document)
         page.section("Next")
         return finish(page, commands).render()
 
