@@ -24,7 +24,7 @@ _REASONS = (
     (
         r"request_timeout|max_stream_duration|max_grpc_timeout|max_concurrent_streams|typed_per_filter_config|health_check_config|filters|"
         r"overload_manager|layered_runtime|runtime|cluster_manager|cluster_type|original_dst_lb_config|internal_redirect_policy|"
-        r"disabled|request_mirror_policies|runtime_fraction|http_filters",
+        r"disabled|request_mirror_policies|runtime_fraction|http_filters|tunneling_config",
         "not_modelled",
     ),
 )

@@ -67,7 +67,7 @@ ROUTE = (
 UNRELATED = re.compile(
     # names, statistics and logs
     r"@type|name|\w*stat_(?:name|prefix)|stats_\w+|track_\w+|lrs_\w+|access_log\w*|tracing|decorator|metadata|virtual_clusters|admin|node|"
-    r"version_info|last_updated|hostname|locality|traffic_direction|validate_clusters|application_log_config|"
+    r"version_info|last_updated|hostname|locality|traffic_direction|validate_clusters|application_log_config|bootstrap_extensions|"
     # addresses, TLS and the encoding of messages
     r"address|additional_addresses|domains|dns_\w+|typed_dns_\w+|respect_dns_ttl|use_tcp_\w+|transport_socket\w*|tls_context|socket_options|"
     r"upstream_(?:bind_config|connection_options|http_protocol_options)|listener_filters|filter_chain_match|per_\w+_buffer_limit_bytes|"

@@ -122,6 +122,11 @@ def keeps_affinity(row: PlannedRow) -> bool:
     return _find_family(row) == AFFINITY_FAMILY
 
 
+def follows_load(row: PlannedRow) -> bool:
+    """Whether its strategy may prefer a server that looks idle."""
+    return _find_family(row) not in (AFFINITY_FAMILY, registry.named("round_robin").family)
+
+
 def is_baseline(row: PlannedRow) -> bool:
     """Whether its strategy knows what no real balancer can."""
     return _find_family(row) == BASELINE_FAMILY

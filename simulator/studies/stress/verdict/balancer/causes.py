@@ -10,6 +10,7 @@ from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.server_names import name_server
 from simulator.studies.stress.balancer.faults import DEPLOY, SPIKE, is_restart, list_deployed
+from simulator.studies.stress.balancer.rows import follows_load
 from simulator.studies.stress.balancer.server_fault import ServerFault
 from simulator.studies.stress.suite import NO_FAULT, PlannedTest
 from simulator.studies.stress.verdict.balancer.grid import Grid, Judged
@@ -69,7 +70,7 @@ def explain_cell(grid: Grid, row: int, test: int) -> Cause:
     elif storm := _explain_aftermath(grid, row, test):
         cause = storm
     elif fault := grid.find_fault(test):
-        cause = _explain_server_fault(grid, cell, fault)
+        cause = _explain_server_fault(grid, row, cell, fault)
     else:
         cause = _explain_load(grid, cell, planned, grid.is_unsolved(test))
     if cell.fails_by_route:
@@ -102,7 +103,7 @@ def _explain_aftermath(grid: Grid, row: int, test: int) -> Cause | None:
     return None
 
 
-def _explain_server_fault(grid: Grid, cell: Judged, fault: ServerFault) -> Cause:
+def _explain_server_fault(grid: Grid, row: int, cell: Judged, fault: ServerFault) -> Cause:
     traffic, late = measure_traffic(cell.result), cell.result["late"]
     values = {
         "victim": Phrase(VICTIMS[fault.key][len(fault.servers) > 1]),
@@ -123,7 +124,7 @@ def _explain_server_fault(grid: Grid, cell: Judged, fault: ServerFault) -> Cause
     if traffic.drop_s is None and traffic.during >= KEEPS * traffic.before:
         is_drawn = traffic.during >= ATTRACTS * traffic.before
         title = N_("{victim} attracts {share} of the traffic") if is_drawn else N_("{victim} still gets {share} of the traffic")
-        looks_idle = is_drawn and fault.key in FAILING_FAST
+        looks_idle = is_drawn and fault.key in FAILING_FAST and follows_load(grid.details["rows"][row])
         usual = N_("It fails at once, so it looks idle. Its usual share is {usual}.") if looks_idle else N_("Its usual share is {usual}.")
         return Cause(Phrase(title, **values), joined(Phrase(usual, **values), _name_setting(grid, cell, fault)), "watched")
     return _explain_avoidance(cell, traffic, values)

@@ -115,7 +115,7 @@ def list_setup_warnings(grid: Grid) -> Iterator[str]:
         template = N_("To limit the number of requests, faults last {fault} instead of {wanted}.")
         yield Phrase(template, fault=fault, wanted=duration(1000 * details["wanted_s"]))
     if (reaction_s := find_reaction_s(config)) >= details["fault_s"]:
-        template = N_("A fault lasts {fault}, but the setup's slowest timeout or check needs {time}, so that was not exercised.")
+        template = N_("A fault of {fault} does not outlast the setup's slowest timeout or check ({time}), so that was not exercised.")
         yield Phrase(template, fault=fault, time=duration(1000 * reaction_s))
     if config.arrivals.law == "closed" and SPIKE not in keys:
         yield Phrase(N_("There is no load spike, because closed-loop clients have no rate to raise."))
