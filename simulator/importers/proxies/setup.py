@@ -78,9 +78,8 @@ class ProxySetup:
 
     def list_routes(self) -> list[Route]:
         """Those of the pool, by position."""
-        return sorted(
-            (route for route in self.configuration.list_routes() if route.pool == self.upstream), key=lambda route: route.position
-        )
+        pool = self.upstream
+        return sorted((route for route in self.configuration.list_routes() if route.pool == pool), key=lambda route: route.position)
 
     def derive(self, clients: int = 0) -> Derived:
         """The options for a scenario with so many sources."""
