@@ -184,10 +184,15 @@ def test_more_frequent_checks_keep_their_timeout(text):
     assert {change["timeout_ms"] for change in changes} == {10_000}
 
 
-@pytest.mark.parametrize(("hash_type", "offered"), [("map-based", "ring_hash"), ("consistent", "shortest_health_interval")])
+@pytest.mark.parametrize(("hash_type", "offered"), [("map-based", "ring_hash"), ("consistent", "health_interval")])
 def test_a_pool_that_rehashes_all_clients_gets_a_consistent_hash_instead_of_more_checks(hash_type, offered):
     document = import_text(haproxy(f"balance source\n  hash-type {hash_type}", server="check inter 10s"))
-    assert list_settings(document)[0] & {"ring_hash", "shortest_health_interval"} == {offered}
+    assert list_settings(document)[0] & {"ring_hash", "health_interval", "shortest_health_interval"} == {offered}
+
+
+@pytest.mark.parametrize(("line", "is_offered"), [("", True), ("option redispatch", True), ("option redispatch 1", False)])
+def test_every_retry_can_be_redispatched(line, is_offered):
+    assert ("retry_elsewhere" in list_settings(import_text(haproxy(line)))[0]) == is_offered
 
 
 def test_backups_are_counted_apart():

@@ -23,7 +23,6 @@ _LOST_BODY = N_(
 _KEEPS_BODIES = "2.11.2"
 _INTRODUCED: dict[ProductKey, dict[str, str]] = {
     "haproxy": {
-        "1.6": r"option redispatch -?[0-9]",
         "1.8": r"default-server .*\b(?:check|observe)\b",
         "2.0": r"retry-on|http-request disable-l7-retry|balance random",
         "2.2": r"http-check send ",

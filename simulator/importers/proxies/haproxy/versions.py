@@ -19,8 +19,11 @@ _SIGNS = {
     SINCE_3_3: re.compile(
         r"shm-stats-file|ssl-passphrase-cmd|tune\.quic\.(?:[fb]e\.[a-z.-]{1,40}|listen)|(?:no-)?(?:check-)?sni-auto|ktls|tcp-md5sig"
     ),
-    BEFORE_2_1: re.compile(r"appsession|block|redispatch|(?:con|cli|srv)timeout|r(?:eq|sp)i?(?:add|allow|del|deny|pass|rep|tarpit)"),
-    BEFORE_3_3: re.compile(r"nbproc|bind-process|option (?:forceclose|http-tunnel|http_proxy)"),
+    BEFORE_2_1: re.compile(
+        r"appsession|block|redispatch|(?:con|cli|srv)timeout|r(?:eq|sp)i?(?:add|allow|del|deny|pass|rep|tarpit)|"
+        r"option (?:forceclose|http-tunnel)"
+    ),
+    BEFORE_3_3: re.compile(r"nbproc|bind-process|option http_proxy"),
 }
 
 

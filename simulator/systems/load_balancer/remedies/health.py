@@ -60,7 +60,8 @@ def _list_frequent_checks(config: Config, scale: Scale) -> Iterator[BalancerReme
     if scale.is_site:
         # Unless a check waits for the result of the last, its timeout cannot exceed the interval.
         least_ms = SITE_INTERVAL_MS if health.after_result else max(SITE_TIMEOUT_MS, health.timeout_ms)
-        intervals_ms = {"shortest_health_interval": least_ms} | {key: ms for key, ms in intervals_ms.items() if ms > least_ms}
+        shortest = {"shortest_health_interval": least_ms} if scale.knows_times else {}  # checks may cost more than the traffic itself
+        intervals_ms = shortest | {key: ms for key, ms in intervals_ms.items() if ms > least_ms}
     for key, interval_ms in reversed(intervals_ms.items()):
         if interval_ms > health.interval_ms:
             continue

@@ -88,9 +88,18 @@ def _list_counts(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         yield count("one_retry", once, 1, target="untried", retry_on=failures)
         yield count("two_retries", twice, 2, target="untried", retry_on=failures)
         return
+    yield from _list_targets(config)  # where fewer retries would help as much, this keeps them
     if now > 1:
         yield count("fewer_retries", N_("Retry only once"), 1)
     yield count("no_retries", N_("Turn retries off"), 0, N_("Without retries"))
+
+
+def _list_targets(config: Config) -> Iterator[BalancerRemedy]:
+    """A plain `option redispatch` moves only the last retry of a client that has a cookie."""
+    retries = config.retries
+    if retries.target == "same" or (retries.target == "redispatch" and retries.redispatch_every != 1):
+        title, change = N_("Send a retry to another server"), {"retries": {"target": "redispatch", "redispatch_every": 1}}
+        yield BalancerRemedy("retry_elsewhere", title, change, kind="retries", companions=("one_retry",), option="retries.target")
 
 
 def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
@@ -99,8 +108,6 @@ def _list_conditions(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         return BalancerRemedy(key, title, {"retries": options}, kind="retries", companions=companions, option=f"retries.{option}")
 
     retries = config.retries
-    if retries.target == "same":
-        yield condition("retry_elsewhere", N_("Send a retry to another server"), "target", target="redispatch", redispatch_every=1)
     stops_ejection = hides_retried_errors(scale) and config.outliers.on and bool(config.outliers.statuses)
     # Most releases of Caddy accept the directive, but ignore it.
     if not set(STATUSES) <= set(retries.statuses) and scale.product != "caddy" and sees_requests(config) and not stops_ejection:
