@@ -70,7 +70,8 @@ class RouterReader:
                 self._add_answers(router, protocol)
             if pool and not router.only_to_https:
                 label = _name_route(required, len(hosts - {()}) > 1) or name
-                router.route = Route(pool, self._positions[pool], label, _classify(required), "", value.line)
+                kind = Kind.SIDE if _redirects_usually(router, required) else _classify(required)
+                router.route = Route(pool, self._positions[pool], label, kind, "", value.line)
                 self._positions[pool] += 1
             yield router
 
@@ -152,6 +153,12 @@ def _name_route(required: list[Matcher], has_several_sites: bool) -> str:
     host = host if has_several_sites or not path else ""
     place = host + path if path.startswith("/") and "," not in host + path else f"{host} {path}".strip()
     return place and f"{method} {place}".strip()
+
+
+def _redirects_usually(router: Router, required: list[Matcher]) -> bool:
+    """Whether it redirects a request for a path that nothing names."""
+    host, path = (next(iter(_list_arguments(required, start)), "") for start in ("host", "path"))
+    return any(search(f"https://{host or 'site.invalid'}{path.rstrip('/')}/~") for search, _place in router.redirects)
 
 
 def _classify(required: list[Matcher]) -> Kind:
