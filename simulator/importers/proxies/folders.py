@@ -29,7 +29,7 @@ from simulator.scenarios.proxy_origin import ProductKey
 
 _MAIN_FILES = {"nginx.conf": r"(?m)^[ \t]*(?:events|http|stream)\s*\{", "Caddyfile": r"\S"}
 """The names of files that include all others, and what shows that such a file is not merely one site."""
-_FOLDERS = ("", "conf.d/", "sites-enabled/", "http.d/", "dynamic/")
+_FOLDERS = ("", "conf.d/", "http.d/", "dynamic/")
 _TRAEFIK_FOLDERS = ("", "*/", "*/*/", "*/*/*/")
 _SUFFIXES: dict[ProductKey, tuple[str, ...]] = {
     "nginx": (".conf",),
@@ -107,7 +107,8 @@ def _join_top_files(files: IncludedFiles) -> bytes:
 
 def _find_top_files(files: IncludedFiles) -> tuple[ProductKey, list[str]]:
     mains = [path for name in _MAIN_FILES for path, text in _read_heads(files, [name]).items() if _is_main(path, text)]
-    heads = _read_heads(files, [posixpath.basename(path) for path in mains] or [f"{folder}*" for folder in _FOLDERS])
+    sites = "sites-enabled/" if files.find(f"{files.root}/sites-enabled/*") else "sites-available/"
+    heads = _read_heads(files, [posixpath.basename(path) for path in mains] or [f"{folder}*" for folder in (*_FOLDERS, sites)])
     heads = {path: text for path, text in heads.items() if not BACKUP.search(path)}
     products = {path: product_of(BytesIO(text.encode(errors="replace"))) for path, text in heads.items()}
     if len(mains) == 1:

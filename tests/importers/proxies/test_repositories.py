@@ -25,8 +25,9 @@ def list_reasons(setup):
 
 
 @pytest.mark.parametrize("is_upload", [False, True])
-def test_available_sites_stand_in_for_enabled_ones(is_upload, tmp_path):
-    files = {"nginx.conf": MAIN, "sites-available/shop": SITE, "sites-available/shop.bak": SITE}
+@pytest.mark.parametrize("top", [{"nginx.conf": MAIN}, {"conf.d/charset.conf": "charset utf-8;\n"}], ids=["main", "no main"])
+def test_available_sites_stand_in_for_enabled_ones(top, is_upload, tmp_path):
+    files = top | {"sites-available/shop": SITE, "sites-available/shop.bak": SITE}
     write_files(tmp_path, files)
     setup = upload_zip(files) if is_upload else read_proxy_setup(str(tmp_path), None)
     assert "sites_available" in list_reasons(setup)

@@ -12,9 +12,10 @@ from simulator.engine.words import N_
 from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies import redaction
 from simulator.importers.proxies.included_files import BACKUP, MAX_COMPARISONS, MAX_FILES, IncludedFiles, too_large
+from simulator.importers.proxies.joined_files import split_files
 from simulator.importers.proxies.nginx.syntax import MAX_DEPTH, Node, parse
 from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.source import MAX_BYTES, syntax_error
+from simulator.importers.proxies.source import MAIN, MAX_BYTES, syntax_error
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 
@@ -44,6 +45,8 @@ class Includes:
         self._matches: dict[str, list[str]] = {}
         self._comparisons = 0
         self.findings: dict[tuple[str, int], Finding] = {}
+        if count := sum("/sites-available/" in path for path in split_files(files.get(MAIN, b""))):
+            self.findings["", 0] = finding("sites-available", "sites_available", count=count)
         self._by_label: dict[str, list[Finding]] = {}
         self._missing: list[Finding] = []
         self._available: dict[str, list[str]] = {}
