@@ -102,3 +102,13 @@ def test_placeholders_in_values_and_scripts_are_no_templates():
         == "app"
     )
     assert read("log_format a\n  $remote_addr;\nmap $a $b { <none> 1; }\nupstream app { server ${HOST}; }").upstream == "app"
+
+
+def test_a_host_that_comes_from_the_request_is_no_pool():
+    setup = read(POOLS + "server { location / { proxy_pass http://app; } location ~ ^/get/(.*) { proxy_pass $1$is_args$args; } }")
+    assert ([pool.upstream for pool in setup.list_pools()], list(setup.survey.serverless)) == (["app"], ["$1$is_args$args"])
+
+
+@pytest.mark.parametrize(("target", "is_reported"), [("$site", True), ("rep${site}", True), ("$site.example.com", False)])
+def test_an_unknown_target_is_reported_for_the_upstreams_that_it_may_name(target, is_reported):
+    assert ("unknown_target" in reasons(POOLS + f"server {{ location / {{ proxy_pass http://{target}; }} }}")) == is_reported

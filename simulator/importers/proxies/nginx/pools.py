@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from fnmatch import fnmatchcase
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.nginx.locations import Route
@@ -15,6 +16,7 @@ from simulator.importers.proxies.source import syntax_error
 class Pools:
     """upstreams, routes: by the pool's name. A `stream` upstream with the name of an HTTP one ends in "@stream".
 
+    hostless: the pools whose whole host comes from the request.
     unresolved: the routes whose target has a variable that the file does not define. shared: the IDs of the blocks with several pools.
     """
 
@@ -27,6 +29,7 @@ class Pools:
         passes = [route for route in nodes if route.node.name in PASSES and len(route.node.raw) > 1]
         check_route_count(len(passes))
         self.routes: dict[str, list[Route]] = {}
+        self.hostless: list[str] = []
         self.unresolved: list[Route] = []
         self._urls: dict[int, list[str]] = {}
         self._certain: set[int] = set()
@@ -49,6 +52,11 @@ class Pools:
     def is_certain(self, route: Route) -> bool:
         """Whether all requests of a route go to the same target."""
         return id(route) in self._certain
+
+    def may_name(self, route: Route, upstream: str) -> bool:
+        """Whether some value of the variables in a route's target is the name of that upstream."""
+        targets = (_authority(url).lower() for url in self._urls[id(route)])
+        return any(fnmatchcase(upstream.lower(), re.sub(r"\$\{?\w+\}?", "*", target)) for target in targets)
 
     def find_pool(self, route: Route, url: str) -> str:
         """The upstream or address that a `*_pass` means with this URL. A variable with a port is looked up only in DNS."""
@@ -76,7 +84,8 @@ class Pools:
         names = dict.fromkeys(filter(None, (self.find_pool(route, url) for url in urls)))
         if "request_method" in route.node.raw[1]:  # a method without an upstream is an error, not a host
             names = {name: None for name in names if name in self.upstreams} or names
-        for name in names or [route.node.arguments[0]]:
+        self.hostless += [] if names else route.node.arguments[:1]
+        for name in names or route.node.arguments[:1]:
             self.routes.setdefault(name, []).append(route)
 
 

@@ -53,8 +53,8 @@ class Configuration:
             self._index(node)
 
     def list_serverless(self) -> dict[str, str]:
-        """None: a route that responds by itself names no pool."""
-        return {}
+        """The targets without a host of their own. A route that responds by itself names no pool."""
+        return dict.fromkeys(self._pools.hostless, N_("Its host comes from the request."))
 
     def list_routes(self) -> list[routing.Route]:
         """All of them, in the order of the files."""
@@ -105,7 +105,8 @@ class Configuration:
         else:
             _add_direct(selection, context.node, self._pools.find_url(context))
         unresolved = self._pools.unresolved
-        for node, _ in unresolved[:_OTHERS_LISTED] if upstream else [other for other in unresolved if other is route]:
+        naming = [other for other in unresolved[:_OTHERS_LISTED] if self._pools.may_name(other, selection.name)]
+        for node, _ in naming if upstream else [other for other in unresolved if other is route]:
             selection.findings.append(finding(f"{node.name} {OMITTED}", "unknown_target", node.label, node.line))
         if route:
             self._add_pass(selection, route, routes)

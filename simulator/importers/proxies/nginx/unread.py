@@ -16,7 +16,7 @@ _READ_ELSEWHERE = re.compile(
 _HARMLESS = re.compile(
     # the process, logs and names
     r"user|pid|daemon|env|load_module|master_process|use|mail|pcre_jit|lock_file|thread_pool|timer_resolution|working_directory|"
-    r"worker_(?:cpu_affinity|priority|rlimit_core|shutdown_timeout)|\w+_log|log_\w+|open_\w+|server_\w+|\w+_hash_(?:max|bucket)_size|"
+    r"worker_(?:cpu_affinity|priority|rlimit_core|shutdown_timeout)|\w+_log|log_\w+|open_\w+|server_\w+|\S+_hash_(?:max|bucket)_size|"
     r"\w+_temp_path|limit_\w+_(?:status|log_level)|status_zone|(?:otel|opentracing|opentelemetry|vhost_traffic_status)\w*|"
     r"debug_(?:connection|points)|worker_aio_requests|(?:connection|request)_pool_size|"
     # the client's connection
