@@ -217,6 +217,8 @@ def _list_assumptions(document: ScenarioDocument, setup: BalancerSetup, applied:
         modelled = N_("No request needs more than {timeout}: all but one in a thousand take up to {time} on an idle server.")
         values = {"timeout": duration(config.retries.try_timeout_ms), "time": duration(read_scale(setup).slowest_ms, 2)}
         yield Phrase(logged if document.recordings() else modelled, **values)
+    if "connect_timeout" in keys and document.proxy:
+        yield Phrase(N_("The servers are near the proxy: a connection takes less than 200 ms."))
     if "health_checks" in keys and config.health.path:
         yield Phrase(N_("Every healthy server answers GET {path} with 2xx."), path=config.health.path)
     if "health_checks" in kinds and not config.health.queued and not config.health.connect_only:
