@@ -35,7 +35,10 @@ def test_an_unknown_pool_gets_a_size_and_calls_queue_for_it(page):
 def test_imported_instances_are_measured_until_they_are_edited(page):
     requests = [Piece("shop", "GET /", at, at + 20_000 + at % 7000, "server") for at in range(0, 4_000_000, 100_000)]
     page.goto("/draw/")
-    drop(page, "traces.json", otlp(numbered(*requests)))
+    traces = json.loads(otlp(numbered(*requests)))
+    process = {"key": "service.instance.id", "value": {"stringValue": "shop-1"}}  # without it, the count is only assumed
+    traces["resourceSpans"][0]["resource"]["attributes"].append(process)
+    drop(page, "traces.json", json.dumps(traces))
     page.get_by_role("button", name="Import", exact=True).click()
     part(page, "shop").click()
     measured = page.get_by_text("Measured in the traces")
