@@ -28,9 +28,9 @@ CHANGES = ("least connections", "two choices", "statuses", "attempt timeout", "c
 TOOLS = (("patch", "-p1", "--fuzz=0", "--batch"), ("git", "apply"))
 
 
-def apply_with_both(diff, content, folder):
+def apply_with_both(diff, content, folder, is_bare=False):
     results = set()
-    for command in TOOLS:
+    for command in (TOOLS[0], (*TOOLS[1], *["--unidiff-zero"] * is_bare)):
         (folder / "proxy.conf").write_bytes(content)
         run_patch(diff, folder, command)
         results.add((folder / "proxy.conf").read_bytes())
@@ -69,13 +69,13 @@ def test_a_secret_on_any_line_stays_out_of_the_patch(name, tmp_path):
         except Mistake:  # that line is not valid there
             continue
         try:
-            diff = make_patch(document, config, setup, "proxy.conf").diff
+            diff, notes, _encoding = make_patch(document, config, setup, "proxy.conf")
         except Mistake as error:
             assert "may hold a secret" in str(error) and secret not in str(error)
             refused += 1
             continue
         assert secret.encode() not in diff
-        after = apply_with_both(diff, content, tmp_path)
+        after = apply_with_both(diff, content, tmp_path, any("--unidiff-zero" in note for note in notes))
         assert after.count(secret.encode()) == 1
         assert_reads_back(document, config, setup, enter_servers(content, after))
         patched += 1
@@ -112,6 +112,15 @@ def test_a_line_of_keywords_may_be_below_a_change():
     assert " stats enable" in patch_text("backend shop\n  balance first\n  stats enable\n  server a a:80\n", "least connections")
 
 
+def test_a_line_directly_above_a_secret_is_replaced_without_context(tmp_path):
+    blog = "backend blog\n  balance roundrobin\n  server b b:80\n"
+    content = f"{blog}backend shop\n  balance roundrobin\n  stats auth bob:hunter2\n  server a a:80\n".encode()
+    document, setup = import_file(content, "shop")
+    diff = make_patch(document, fix_config(document, "least connections"), setup, "proxy.conf").diff
+    assert diff.endswith(b"@@ -5 +5 @@\n-  balance roundrobin\n+  balance leastconn\n")
+    assert apply_with_both(diff, content, tmp_path, is_bare=True) == content.replace(b"roundrobin\n  stats", b"leastconn\n  stats")
+
+
 def test_a_balancing_method_never_moves_below_keepalive():
     assert "line 2" in refusal("upstream shop {\n  server a:80;  # hunter2\n  keepalive 8;  # hunter2\n}\n")
 
@@ -121,7 +130,6 @@ def test_a_balancing_method_never_moves_below_keepalive():
     [
         "reverse_proxy bob:hunter2@a:80 b:80\n",
         "reverse_proxy a:80 b:80 {\n  lb_policy cookie id hunter2\n}\n",
-        "backend shop\n  balance roundrobin\n  stats auth bob:hunter2\n  server a a:80\n",
     ],
 )
 def test_a_change_that_must_quote_a_secret_is_refused_with_its_line(text):

@@ -67,7 +67,7 @@ _ANY_VARIABLE = "var0"
 """A name, but no plain word: where a setting is unknown, a password could look like a variable."""
 _STATEMENT_END = re.compile(r"""(?<=[;{}])|(?<=[\s,\[])(?=["']?[\w.-]{1,80}(?:["']:|:(?:\s|$)|["']? =))""")
 _WORD = re.compile(r"""[^\s"'`,;=()\[\]{}|&!]+""")
-_PIECE = re.compile(r"[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}[0-9]{0,3}|[A-Z]{1,12}[0-9]{0,3}|[a-z][0-9][a-z]")
+_PIECE = re.compile(r"[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}[A-Z]?[0-9]{0,3}|[A-Z]{1,12}[0-9]{0,3}|[a-z][0-9][a-z]")
 _NUMBER = re.compile(r"(?:[0-9]{1,3}[hm]){0,2}[0-9]{1,7}[a-zA-Z]{0,2}")
 _SMALL_VALUE = re.compile(r"true|false|on|off|auto|GET|HEAD|OPTIONS|PUT|DELETE|[0-9]{1,3}(?:\.[0-9]{1,3})?|[0-9.]{1,6}(?:ms|[smhdkKM%])")
 _NUMBERED = re.compile(r"(?:[a-z]{1,2}|web|app|api|srv|box|node|host|rack|zone|server|http)[0-9]{1,2}|[0-9]{1,3}[a-z]{1,3}", re.I)

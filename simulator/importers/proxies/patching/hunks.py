@@ -1,11 +1,12 @@
 """The unified diff of two versions of a file, with only those lines as context that may be shown.
 
 Two rules decide whether a hunk with little context applies. Git takes one without trailing context to be at the end of the file, and GNU
-patch takes one with less trailing than leading context to be there. So the line below a change has to be shown, and those above need not.
+patch takes one with less trailing than leading context to be there. So the line below a change is shown, and those above need not be.
+Where that line must stay hidden, a hunk has no context at all. `patch` finds it by its removed lines, and Git with --unidiff-zero.
 """
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from difflib import SequenceMatcher
 from itertools import takewhile
 from typing import NamedTuple
@@ -48,13 +49,18 @@ def write_diff(name: str, before: bytes, after: bytes) -> bytes:
     return write_hunks(name, old, find_changes(old, split_lines(after)), lambda _line: True)
 
 
-def write_hunks(name: str, old: Sequence[bytes], changes: Sequence[Change], may_show: Callable[[bytes], bool]) -> bytes:
-    """The diff. It has the changed lines and the one below each change, whatever `may_show` says."""
+def write_hunks(
+    name: str, old: Sequence[bytes], changes: Sequence[Change], may_show: Callable[[bytes], bool], bare: Collection[int] = ()
+) -> bytes:
+    """The diff. It has the changed lines and the one below each change, whatever `may_show` says.
+
+    bare: the ends of the changes that get no line below them.
+    """
     lines = [b"--- %s\n" % _quote(f"a/{name}"), b"+++ %s\n" % _quote(f"b/{name}")] if changes else []
     growth = shown = 0
-    for group in _group(old, changes, may_show):
+    for group in _group(old, changes, may_show, bare):
         first, last = group[0].start, group[-1].end
-        below = len(old[last : last + 1]) + _count_shown(old[last + 1 : last + CONTEXT], may_show)
+        below = 0 if last in bare else len(old[last : last + 1]) + _count_shown(old[last + 1 : last + CONTEXT], may_show)
         above = _count_shown(old[max(first - CONTEXT, shown) : first][::-1], may_show)
         start, shown = first - (above if last + below == len(old) else min(above, below)), last + below
         added = sum(len(change.lines) - (change.end - change.start) for change in group)
@@ -68,12 +74,12 @@ def _count_shown(lines: Sequence[bytes], may_show: Callable[[bytes], bool]) -> i
     return len(list(takewhile(may_show, lines)))
 
 
-def _group(old: Sequence[bytes], changes: Sequence[Change], may_show: Callable[[bytes], bool]) -> list[list[Change]]:
+def _group(old: Sequence[bytes], changes: Sequence[Change], may_show: Callable[[bytes], bool], bare: Collection[int]) -> list[list[Change]]:
     """The changes of each hunk."""
     groups: list[list[Change]] = []
     for change in changes:
         gap = old[groups[-1][-1].end : change.start] if groups else ()
-        if groups and len(gap) <= 2 * CONTEXT and all(map(may_show, gap[1:])):
+        if groups and groups[-1][-1].end not in bare and len(gap) <= 2 * CONTEXT and all(map(may_show, gap[1:])):
             groups[-1].append(change)
         else:
             groups.append([change])

@@ -40,6 +40,7 @@ _SHARED = N_(
     "Give the upstream its own copy of them, or make the listed changes by hand."
 )
 _COPIED = N_("Settings that this upstream shared with {name} were copied, so later changes to the shared ones no longer reach it.")
+_BARE = N_("Some changes have no context, because the next line may hold a secret. Use patch -p1, or git apply --unidiff-zero.")
 _STYLES = {"nginx": lines.NGINX, "haproxy": lines.HAPROXY, "caddy": lines.CADDY, "traefik": lines.YAML}
 _DUMP_HEADER = re.compile(rb"^# configuration file (.+):[ \t]*\r?\n", re.M)
 _OTHERS_COMPARED, _COPIES_TRIED = 50, 30
@@ -184,7 +185,8 @@ class Patcher:
             self._verify(self._reread({path: activate_servers(content) for path, content in after.items()})[1])
         names, places = self._name_files(changed)
         diff = b"".join(diffs[path].write(name, self._private) for path, name in zip(changed, names, strict=True))
-        return Written(diff, [*notes, *places], shown)
+        is_bare = any(each.list_bare(self._private) for each in diffs.values())
+        return Written(diff, [*notes, *places, *[Phrase(_BARE)] * is_bare], shown)
 
     def _name_files(self, paths: list[str]) -> tuple[list[str], list[Phrase]]:
         """Their names in the diff, and a note on where to apply it if that is not beside the main file."""

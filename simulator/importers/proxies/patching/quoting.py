@@ -61,14 +61,23 @@ class FileDiff:
 
     def write(self, name: str, private: set[bytes]) -> bytes:
         """The diff. private: the words that no new line may copy. Raises Mistake if it would quote a line that may be secret."""
+        bare = self.list_bare(private)
         for change in self._changes:
-            for index, line in enumerate(self._old[change.start : change.end + 1], change.start):
-                if not (self._is_quotable(line) or _is_reference(line, private)):
+            for index, line in enumerate(self._old[change.start : change.end + (change.end not in bare)], change.start):
+                if not self._may_quote(line, private):
                     raise syntax_error(name, index + 1, _CHANGED if index < change.end else _BELOW)
             if private & _list_words(line for line in map(activate_servers, change.lines) if not self._is_quotable(line)):
                 raise Mistake("file", _COPIED)
         shown = [change._replace(lines=list(map(show_servers, change.lines))) for change in self._changes]
-        return write_hunks(name, self._old, shown, self._is_harmless)
+        return write_hunks(name, self._old, shown, self._is_harmless, bare)
+
+    def list_bare(self, private: set[bytes]) -> set[int]:
+        """The ends of the changes above a line that may be secret. Their removed lines show where they belong."""
+        removing = (change for change in self._changes if change.start < change.end < len(self._old))
+        return {change.end for change in removing if not self._may_quote(self._old[change.end], private)}
+
+    def _may_quote(self, line: bytes, private: set[bytes]) -> bool:
+        return self._is_quotable(line) or _is_reference(line, private)
 
     def _rate(self, position: int) -> tuple[bool, bool, bool]:
         """What is wrong with an insertion above this line, the worst first. Without a word in its context, a hunk fits anywhere."""
