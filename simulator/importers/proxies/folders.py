@@ -41,7 +41,7 @@ _SUFFIXES: dict[ProductKey, tuple[str, ...]] = {
 _TEMPLATE = re.compile(r"\.(?:j2|jinja2?|template|tmpl|tpl|ctmpl|erb)$")
 _ENVOY_BOOTSTRAP = re.compile(r"""(?mi)^[^#\n]{0,80}?\b(?:static|dynamic)_?resources["']?[ \t]*:""")
 _ENVOY_SERVER = re.compile(r"""(?mi)^[^#\n]{0,80}?\b(?:ads|api_?config_?source)["']?[ \t]*:""")
-_TRAEFIK_SECTION = re.compile(r"""(?mi)^(?:[ \t]*\[+)?["']?(?:http|tcp|entryPoints)["']?[ \t]*[:.\]]""")
+_TRAEFIK_SECTION = re.compile(r"""(?mi)^(?:[ \t]*\[+|\{\s*)?["']?(?:http|tcp|entryPoints)["']?[ \t]*[:.\]]""")
 
 
 def read_folder(folder: Path) -> dict[str, bytes]:

@@ -28,7 +28,7 @@ from simulator.scenarios.recordings.current import CurrentSetup
 EXAMPLE_CLIENTS = 10_000
 
 _CADDY_IMPORT = re.compile(r"^import [^\s;]{0,200}[*/]", re.M)
-"""A Caddyfile may have all of its sites in other files."""
+_TRAEFIK_ROUTERS = re.compile(r"""\b(?:http|tcp)["']?[:.][\s{]{0,100}["']?routers\b""")
 
 
 @dataclass(frozen=True, repr=False)
@@ -151,7 +151,7 @@ def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -
 def parse_files(files: dict[str, bytes], include_root: Path | None) -> tuple[ProductKey, Configuration]:
     """Parse the main file. An included file that is not among `files` is read from the disk and added to them."""
     text = text_of(io.BytesIO(files[MAIN]))
-    product, places = product_in(text) or ("caddy" if _CADDY_IMPORT.search(text) else None), Places(text)
+    product, places = product_in(text) or _guess_product(text), Places(text)
     try:
         if product is None:
             sentence = N_("This is not a configuration of NGINX, HAProxy, Envoy, Caddy or Traefik: it has no upstream, backend or cluster.")
@@ -165,3 +165,10 @@ def parse_files(files: dict[str, bytes], include_root: Path | None) -> tuple[Pro
             raise kind.error() from None
         raise
     return product, LocatedConfiguration(configuration, places) if places.parts else configuration
+
+
+def _guess_product(text: str) -> ProductKey | None:
+    """For a file without servers. Caddy's sites may all be in other files, and Traefik's services may come from Docker."""
+    if _CADDY_IMPORT.search(text):
+        return "caddy"
+    return "traefik" if _TRAEFIK_ROUTERS.search(text) else None

@@ -47,7 +47,7 @@ _CADDY = re.compile(
     |[ ]\{[ ]reverse_proxy[ ][^\n;"]{1,200}\}$""",
     re.M | re.X,
 )
-_TRAEFIK = re.compile(r"""^["']?(?:http|tcp)["']?[ \t]*+[:.]|^[ \t]*+\[\[?(?:http|tcp)[.\]]""", re.M | re.I)
+_TRAEFIK = re.compile(r"""^(?:\{\s*+)?["']?(?:http|tcp)["']?[ \t]*+[:.]|^[ \t]*+\[\[?(?:http|tcp)[.\]]""", re.M | re.I)
 _TRAEFIK_SERVERS = re.compile(r"""\b(?:loadBalancer|weighted|failover|mirroring)["']?[ \t]*+[:.\]=]""", re.I)
 _MANIFEST = re.compile(r"^apiVersion[ \t]*:", re.M)
 _COMPOSE = re.compile(r"^services[ \t]*:", re.M)

@@ -66,6 +66,11 @@ def test_an_include_finds_neither_its_own_file_nor_any_neighbour(pattern, tmp_pa
     assert "not_included" in list_reasons(setup)
 
 
+def test_traefik_routers_in_json_without_their_services_are_named_as_the_cause():
+    with pytest.raises(Mistake, match="no HTTP or TCP services"):
+        upload_zip({"dynamic.yml": '{\n  "http": {"routers": {"web": {"rule": "Path(`/`)", "service": "web@docker"}}}\n}\n'})
+
+
 @pytest.mark.parametrize("text", ["http { include apps/*.conf; }", "import apps/*.conf\n"])
 def test_a_refusal_names_the_include(text):
     with pytest.raises(Mistake, match=r"apps/\*\.conf"):
