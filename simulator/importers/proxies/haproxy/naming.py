@@ -44,11 +44,16 @@ def _name_alternative(required: Sequence[Requirement]) -> str:
     """A pattern that can match anywhere in a query may be a credential."""
     required = [each for each in required if each.method in _FROM_START or not _WITH_QUERY.match(each.expression)]
     host, path, method = (
-        _join([value for each in required if is_wanted(each.expression) for value in each.values[: _NAMED_AT_MOST + 1]])
+        _join([value for each in required if is_wanted(each.expression) for value in _list_named(each)])
         for is_wanted in (_HOST.match, _PATH.match, "method".__eq__)
     )
     place = host + path if path.startswith("/") and "," not in host + path else f"{host} {path}".strip()
     return place and f"{method} {place}".strip()
+
+
+def _list_named(required: Requirement) -> list[str]:
+    """Many files repeat -i before each value."""
+    return [value for value in required.values[: 2 * _NAMED_AT_MOST + 1] if value != "-i"]
 
 
 def _join(names: Sequence[str]) -> str:

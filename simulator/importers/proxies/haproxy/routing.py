@@ -38,7 +38,7 @@ class Way(NamedTuple):
 class Routing:
     """`pools`: the sections that have servers. `ways`: the routes of each pool, without those that no request can take.
 
-    `serverless`: the other backends that a rule leads to.
+    `serverless`: the other backends that a rule leads to. `rejecting`: those with servers that no request passes.
     """
 
     def __init__(self, sections: Sequence[Section], pools: Mapping[str, Section], samples: Samples) -> None:
@@ -57,6 +57,7 @@ class Routing:
         for section in accepting:
             self._add_frontend(Frontend(section, samples))
         self.serverless = [name for name in self._backends if name in self._answering and name not in pools]
+        self.rejecting = [name for name in pools if name in self._answering]
         self._frontends = [frontend for frontend in self._frontends if frontend.may_get_http] or self._frontends
         entrances = [(frontend, listener) for frontend in self._frontends for listener in frontend.listeners]
         self._varying = [(frontend, listener) for frontend, listener in entrances if frontend.reads_request]

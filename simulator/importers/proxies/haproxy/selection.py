@@ -55,8 +55,9 @@ class Configuration:
         return list(self._backends)
 
     def list_serverless(self) -> dict[str, str]:
-        """The backends with routes and without servers, each with the cause."""
-        return dict.fromkeys(self._routing.serverless, N_("The backend has no server lines."))
+        """The backends with routes that lead to no server, each with the cause."""
+        rejecting = dict.fromkeys(self._routing.rejecting, N_("The backend passes no request to its servers."))
+        return dict.fromkeys(self._routing.serverless, N_("The backend has no server lines.")) | rejecting
 
     def list_routes(self) -> list[Route]:
         """The `use_backend` and `default_backend` rules and the `listen` sections that lead to servers."""

@@ -29,7 +29,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, Scope
 
 _CONTAINERS = ("http", "stream", "server", "location", "if", "limit_except")
-_ROUTES_COMPARED, _OTHERS_LISTED = 50, 20
+_OTHERS_LISTED = 20
 
 
 class Configuration:
@@ -232,8 +232,8 @@ class Configuration:
         if not self._pools.is_certain(route):
             selection.findings.append(finding(" ".join(words), "variable_target", route.node.label, route.node.line))
         own = self._effective(route)
-        for position, other in enumerate(other for other in routes if other is not route):
-            reason = "same_route" if position < _ROUTES_COMPARED and self._effective(other) == own else "other_route"
+        for other in (other for other in routes if other is not route):
+            reason = "same_route" if self._effective(other) == own else "other_route"
             selection.findings.append(
                 finding(f"{other.node.name} {OMITTED}", reason, other.node.label, other.node.line, line=route.node.line)
             )
