@@ -31,12 +31,16 @@ LineNumber = Annotated[int, Field(ge=1, le=100_000_000)]
 
 
 class Directive(Part):
-    """A directive, reduced to keywords and numbers. `file` is empty for the main file."""
+    """A directive, reduced to keywords and numbers. `file` is empty for the main file.
+
+    is_repeat: it lists the pool's only server once more.
+    """
 
     scope: Scope
     words: list[Word] = Field(min_length=1, max_length=MAX_WORDS)
     file: str = Field(default="", max_length=100)
     line: LineNumber = 1
+    is_repeat: bool = Field(default=False, exclude_if=not_)
 
 
 class Finding(Part):

@@ -47,6 +47,26 @@ def test_any_server_that_can_get_requests_is_a_second_one(servers, options, expe
     assert is_single_point_of_failure(pool(5, servers, **options)) == expected
 
 
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("upstream shop { server localhost:80 fail_timeout=0; server localhost:80 fail_timeout=0; }", True),
+        (haproxy().replace("a:80", "192.0.2.1:80").replace("b:80", "192.0.2.1:80"), True),
+        (caddy(servers="192.0.2.1:80 192.0.2.1:80"), True),
+        (caddy(servers="shop.test:80 shop.test:80"), False),
+    ],
+    ids=["nginx", "haproxy", "caddy", "host name"],
+)
+def test_an_address_that_is_listed_twice_is_one_server(text, expected):
+    assert is_single_point_of_failure(import_text(text)) == expected
+
+
+def test_caddy_reads_nanoseconds_and_is_offered_a_longer_ejection():
+    document = import_text(caddy("fail_duration 1ns\n\t\tlb_try_duration 5s\n\t\tlb_try_interval 1ns"))
+    assert document.options.outliers.on and (document.options.retries.wait_ms or 0) <= 1
+    assert "connection_ejection" in list_settings(document)[0]
+
+
 def test_one_server_has_one_row():
     details = plan_details(import_text(write_one_server("caddy")), all_strategies=True)
     assert [row["key"] for row in details["rows"]] == ["own"] and not details["folded"]

@@ -66,6 +66,11 @@ class Step:
         """What the file has afterwards, in the user's words."""
         return self.change(self.original.words) if self.change else [self.original.words]
 
+    def list_directives(self) -> Iterator[Directive]:
+        """The redacted directives afterwards. Any after the first is new, such as another server."""
+        for index, words in enumerate(self.change(self.directive.words) if self.change else [self.directive.words]):
+            yield self.directive.model_copy(update={"words": list(words), "is_repeat": self.directive.is_repeat and not index})
+
     @property
     def is_changed(self) -> bool:
         """Whether the file needs an edit."""
@@ -158,11 +163,7 @@ class Plan:
 
     def directives(self) -> list[Directive]:
         """The redacted directives after the changes."""
-        return [
-            step.directive.model_copy(update={"words": list(words)})
-            for step in self.steps
-            for words in (step.change(step.directive.words) if step.change else [step.directive.words])
-        ]
+        return [directive for step in self.steps for directive in step.list_directives()]
 
     def header(self, scope: Scope, *keys: str) -> Step | None:
         """The line that opens the block of `scope`."""

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.products import Configuration
+from simulator.importers.proxies.products import SERVER_KEYS, Configuration
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, write_name
 from simulator.importers.proxies.role_checks import check_settings, find_role_checks
@@ -11,6 +11,8 @@ from simulator.importers.proxies.routing import Kind, Route
 from simulator.importers.proxies.selection import Selection
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pools import MAX_CAUSE, MAX_POOLS, Skipped
+
+_SERVER_LINES = (*SERVER_KEYS, "to")
 
 
 class Survey(NamedTuple):
@@ -65,8 +67,20 @@ def select(configuration: Configuration, upstream: str, position: int | None = N
     selection = configuration.select(upstream, position)
     selection.findings += list(find_role_checks(check_settings(selection), selection.addresses))
     if repeated := len(selection.addresses) - len(set(selection.addresses)):
-        selection.findings.append(finding(ADDRESS, "repeated_address", count=repeated))
+        reason = "one_address" if _mark_repeats(selection) else "repeated_address"
+        selection.findings.append(finding(ADDRESS, reason, count=repeated))
     return selection
+
+
+def _mark_repeats(selection: Selection) -> bool:
+    """Whether it lists one server several times, as is done to get a retry. A host name may stand for another one each time."""
+    places = [index for index, directive in enumerate(selection.directives) if directive.words[0] in _SERVER_LINES]
+    may_differ = any(found.reason in ("host_name", "variable_address") for found in selection.findings)
+    if len(set(selection.addresses)) > 1 or len(places) != len(selection.addresses) or may_differ:
+        return False
+    for index in places[1:]:
+        selection.directives[index] = selection.directives[index].model_copy(update={"is_repeat": True})
+    return True
 
 
 def _rank(selection: Selection, routes: list[Route]) -> tuple[bool, int, int, float]:

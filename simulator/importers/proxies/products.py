@@ -32,6 +32,8 @@ from simulator.importers.proxies.traefik import vocabulary as traefik_vocabulary
 from simulator.importers.proxies.traefik import writing as traefik_writing
 from simulator.scenarios.proxy_origin import Directive, ProductKey
 
+SERVER_KEYS = ("server", "endpoint")
+
 
 class Configuration(Router, Protocol):
     """A parsed file."""
@@ -53,10 +55,19 @@ class Product(NamedTuple):
     strategies: dict[str, Json]
     parse: Callable[[str, Path | None, dict[str, bytes]], Configuration]
     key: Callable[[Words], str]
-    derive: Callable[[Sequence[Directive], int], Derived]
+    read: Callable[[Sequence[Directive], int], Derived]
     write: Callable[[Plan, Goal], bool]
     example: Callable[[Words, int], Original]
     edits: Callable[[Plan], list[Edit]]
+
+    def derive(self, directives: Sequence[Directive], clients: int) -> Derived:
+        """The options, the servers and the report. A server that is listed again fails with the first, so it is left out."""
+        derived = self.read(directives, clients)
+        lines = [directive for directive in directives if self.key(directive.words) in SERVER_KEYS]
+        if len(lines) == len(derived.servers) and any(line.is_repeat for line in lines) and derived.servers[0].is_active:
+            pairs = zip(derived.servers, lines, strict=True)
+            derived.servers = [server._replace(disabled=True) if line.is_repeat else server for server, line in pairs]
+        return derived
 
 
 _NGINX = {title: nginx_options.strategy_of(title.split()) for title in ("round robin", "least_conn", "random two least_conn", "random")}

@@ -212,6 +212,7 @@ REASONS = {
     "role_check": Reason(
         "ignored", N_("Seems to admit only servers with a role, such as the primary. In the simulation, all servers pass the check."), True
     ),
+    "one_address": Reason("approximated", N_("All lines name the same server. It is simulated once, without retries to itself.")),
     "repeated_address": Reason(
         "approximated", N_("Servers that repeat the address of another, but are simulated with a capacity of their own: {count}."), True
     ),

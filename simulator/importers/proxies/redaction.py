@@ -8,7 +8,7 @@ from simulator.scenarios.proxy_origin import MAX_WORD
 
 ADDRESS, NAME, OMITTED, UNREADABLE = "<address>", "<name>", "…", "?"
 
-_NUMBER = re.compile(r"-?(?:[0-9]{1,12}(?:ms|us|[smhdwMy]) ?){0,3}[0-9]{1,12}(?:\.[0-9]{1,9})?(?:ms|us|[smhdwMyk]|r/[sm])?")
+_NUMBER = re.compile(r"-?(?:[0-9]{1,12}(?:ms|us|[smhdwMy]) ?){0,3}[0-9]{1,12}(?:\.[0-9]{1,9})?(?:ms|us|µs|ns|[smhdwMyk]|r/[sm])?")
 _IDENTIFIER = re.compile(r"[A-Za-z_][A-Za-z0-9_-]{0,39}")
 _KEYWORD = re.compile(r"[a-z][a-z_-]{0,38}[a-z0-9]")
 _ENCODED_ADDRESS = re.compile(r"\d[_-]\d+[_-]\d+[_-]\d|[_-](?:com|net|org|io|local|internal)(?:[_-]|$)", re.I)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from simulator.importers.proxies.derivation import Json, nested
-from simulator.importers.proxies.products import PRODUCTS
+from simulator.importers.proxies.products import PRODUCTS, SERVER_KEYS
 from simulator.importers.proxies.traefik.vocabulary import SIMULATED_MIDDLEWARES
 from simulator.scenarios.checked import checked
 from simulator.scenarios.proxy_origin import Directive, ProductKey
@@ -41,7 +41,7 @@ class RouteReader:
 
 def drop_servers(product: ProductKey, directives: Iterable[Directive]) -> list[Directive]:
     """The directives that do not define a server."""
-    return [directive for directive in directives if PRODUCTS[product].key(directive.words) not in ("server", "endpoint")]
+    return [directive for directive in directives if PRODUCTS[product].key(directive.words) not in SERVER_KEYS]
 
 
 def limit_timeout(route: Route, client_timeout_ms: float | None) -> Route:

@@ -134,5 +134,5 @@ def test_a_health_check_that_selects_a_role_warns(check, warns):
 
 @pytest.mark.parametrize("second", ["192.0.2.1", "192.0.2.2"])
 def test_a_repeated_address_warns(second):
-    warnings = read(f"upstream pool {{ server 192.0.2.1; server {second}; }}").warnings
+    warnings = read(f"upstream pool {{ server 192.0.2.1; server {second}; server 192.0.2.3; }}").warnings
     assert any("repeat the address" in str(warning) for warning in warnings) == (second == "192.0.2.1")

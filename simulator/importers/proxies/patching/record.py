@@ -122,8 +122,8 @@ def _list_directives(plan: Plan) -> Iterator[Directive]:
     last_written = max(index for index, step in enumerate(plan.steps) if not step.is_added)
     for index, step in enumerate(plan.steps):
         line = next(lines) if index > last_written else line if step.is_added else step.directive.line
-        for words in step.change(step.directive.words) if step.change else [step.directive.words]:
-            yield step.directive.model_copy(update={"words": list(words), "line": line})
+        for directive in step.list_directives():
+            yield directive.model_copy(update={"line": line})
 
 
 def _add_blocks(product: ProductKey, plan: Plan) -> None:

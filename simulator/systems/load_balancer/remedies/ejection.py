@@ -33,7 +33,7 @@ def list_remedies(config: Config, scale: Scale) -> Iterator[BalancerRemedy]:
         change, title = {"outliers": {"on": False}}, N_("Turn outlier ejection off")
         phrase = N_("Without outlier ejection")
         yield BalancerRemedy("no_ejection", phrase, change, kind="ejection", setting="ejection", title=title, option="outliers.on")
-    elif scale.product == "caddy":
+    if scale.product == "caddy" and (not config.outliers.on or config.outliers.base_ejection_ms < scale.late_ms):
         yield _eject_unreachable(scale)
     retries = config.retries
     if not (hides_retried_errors(scale) and retries.retries and (retries.statuses or "timeout" in retries.retry_on)):
@@ -105,7 +105,7 @@ def _eject_unreachable(scale: Scale) -> BalancerRemedy:
     return BalancerRemedy(
         "connection_ejection",
         N_("Eject a server for {time} after {count} failed connections"),
-        {"outliers": _describe_ejection(ERRORS) | {"statuses": [], "base_ejection_ms": time_ms}},
+        {"outliers": _describe_ejection(ERRORS) | {"statuses": [], "base_ejection_ms": time_ms, "max_ejection_ms": time_ms}},
         {"count": str(ERRORS), **name_time(time_ms)},
         kind="ejection",
         setting="ejection",
