@@ -10,7 +10,7 @@ SERVICES = {name: {"loadBalancer": {"servers": [{"url": "http://10.0.0.1"}]}} fo
 MIDDLEWARES = {
     "secure": {"redirectScheme": {"scheme": "https"}},
     "login": {"basicAuth": {"users": ["a:b"]}},
-    "moved": {"redirectRegex": {"regex": "^https://old.example.com/.*", "replacement": "https://example.com/"}},
+    "moved": {"redirectRegex": {"regex": "^http://old.example.com/.*", "replacement": "https://example.com/"}},
     "twice": {"retry": {"attempts": 2}},
     "loop": {"chain": {"middlewares": ["loop", "login"]}},
 }
@@ -37,9 +37,12 @@ def choose(configuration, target="/", host="example.com"):
     return [route.pool for route in choice.routes] + [None] * choice.may_answer, [rule.directive for rule in choice.unevaluated]
 
 
-@pytest.mark.parametrize(("host", "kind"), [("old", Kind.SIDE), ("new", Kind.CATCH_ALL)])
-def test_a_router_that_redirects_gets_no_ordinary_requests(host, kind):
-    assert [route.kind for route in parse(router(f"Host(`{host}.example.com`)", middlewares=["moved"])).list_routes()] == [kind]
+@pytest.mark.parametrize(
+    ("host", "options", "kind"), [("old", {}, Kind.SIDE), ("old", {"tls": {}}, Kind.CATCH_ALL), ("new", {}, Kind.CATCH_ALL)]
+)
+def test_a_router_that_redirects_gets_no_ordinary_requests(host, options, kind):
+    routes = parse(router(f"Host(`{host}.example.com`)", middlewares=["moved"], **options)).list_routes()
+    assert [route.kind for route in routes] == [kind]
 
 
 def test_routes_are_named_by_their_rules_and_have_their_own_middlewares():

@@ -158,7 +158,8 @@ def _name_route(required: list[Matcher], has_several_sites: bool) -> str:
 def _redirects_usually(router: Router, required: list[Matcher]) -> bool:
     """Whether it redirects a request for a path that nothing names."""
     host, path = (next(iter(_list_arguments(required, start)), "") for start in ("host", "path"))
-    return any(search(f"https://{host or 'site.invalid'}{path.rstrip('/')}/~") for search, _place in router.redirects)
+    url = f"{'https' if router.has_tls else 'http'}://{host or 'site.invalid'}{path.rstrip('/')}/~"
+    return any(search(url) for search, _place in router.redirects)
 
 
 def _classify(required: list[Matcher]) -> Kind:
