@@ -66,17 +66,17 @@ def select(configuration: Configuration, upstream: str, position: int | None = N
     """What applies to a pool. position: that of one of its routes. Raises Mistake."""
     selection = configuration.select(upstream, position)
     selection.findings += list(find_role_checks(check_settings(selection), selection.addresses))
-    if repeated := len(selection.addresses) - len(set(selection.addresses)):
+    may_differ = any(found.reason in ("host_name", "variable_address") for found in selection.findings)  # DNS decides
+    if not may_differ and (repeated := len(selection.addresses) - len(set(selection.addresses))):
         reason = "one_address" if _mark_repeats(selection) else "repeated_address"
         selection.findings.append(finding(ADDRESS, reason, count=repeated))
     return selection
 
 
 def _mark_repeats(selection: Selection) -> bool:
-    """Whether it lists one server several times, as is done to get a retry. A host name may stand for another one each time."""
+    """Whether it lists one server several times, as is done to get a retry."""
     places = [index for index, directive in enumerate(selection.directives) if directive.words[0] in _SERVER_LINES]
-    may_differ = any(found.reason in ("host_name", "variable_address") for found in selection.findings)
-    if len(set(selection.addresses)) > 1 or len(places) != len(selection.addresses) or may_differ:
+    if len(set(selection.addresses)) > 1 or len(places) != len(selection.addresses):
         return False
     for index in places[1:]:
         selection.directives[index] = selection.directives[index].model_copy(update={"is_repeat": True})

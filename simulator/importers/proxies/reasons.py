@@ -97,7 +97,11 @@ REASONS = {
     "hash_of_sources": Reason("approximated", N_("This hash key is not reproduced; the scenario's sources are hashed instead."), True),
     "other_function": Reason("approximated", N_("The default hash function is used instead, so keys map to other servers."), True),
     "no_hash_policy": Reason("approximated", N_("The route has no hash_policy, so Envoy picks servers at random."), True),
-    "template": Reason("approximated", N_("All servers of the template are assumed to have an address.")),
+    "template": Reason(
+        "approximated",
+        N_("Every slot is simulated as a server. If DNS returns fewer, test a copy of the file with their real number."),
+        True,
+    ),
     "workers_unknown": Reason(
         "approximated",
         N_("The number of worker processes depends on the machine; {count} are assumed. Set balancers.count to the real number."),

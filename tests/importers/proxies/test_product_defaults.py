@@ -136,3 +136,10 @@ def test_a_health_check_that_selects_a_role_warns(check, warns):
 def test_a_repeated_address_warns(second):
     warnings = read(f"upstream pool {{ server 192.0.2.1; server {second}; server 192.0.2.3; }}").warnings
     assert any("repeat the address" in str(warning) for warning in warnings) == (second == "192.0.2.1")
+
+
+def test_a_template_warns_of_its_slots_and_not_of_a_repeated_address():
+    setup = read("backend shop\n  server-template web 10 shop.test:80 check\n")
+    report = setup.origin(setup.derive()).report
+    assert {found.reason for found in report} & {"template", "repeated_address"} == {"template"}
+    assert any("slot" in str(warning) for warning in setup.warnings)
