@@ -9,12 +9,13 @@ from simulator.scenarios.document import with_config
 from simulator.studies.fix.balancer import shapes
 from simulator.studies.fix.balancer.checks import DEAD_HOST, OF_HTTP
 from simulator.studies.fix.balancer.runs import read_scale
+from simulator.studies.fix.balancer.withholding import GUESSED_RATE
 from simulator.studies.stress.balancer.faults import Window, list_actions
 from simulator.studies.stress.balancer.shape import has_one_server, is_single_point_of_failure, is_tcp
 from simulator.studies.stress.verdict.balancer.names import describe_size
 from simulator.systems.load_balancer.remedies.health import list_remedies
 from tests.importers.proxies.sites import caddy, haproxy, traefik
-from tests.studies.fix_searches import find, imported, set_up
+from tests.studies.fix_searches import FILES, find, imported, set_up
 from tests.studies.pool_shapes import ONE_SERVER, TCP, import_text, write_one_server
 from tests.studies.stress_tables import compute, plan_details, pool
 
@@ -213,6 +214,16 @@ def test_a_pool_that_rehashes_all_clients_gets_a_consistent_hash_instead_of_more
 @pytest.mark.parametrize(("line", "is_offered"), [("", True), ("option redispatch", True), ("option redispatch 1", False)])
 def test_every_retry_can_be_redispatched(line, is_offered):
     assert ("retry_elsewhere" in list_settings(import_text(haproxy(line)))[0]) == is_offered
+
+
+def test_the_existing_checks_of_a_tcp_pool_may_become_more_frequent():
+    assert "health_interval" in list_settings(import_text(haproxy(mode="tcp", server="check inter 30s")))[0]
+
+
+@pytest.mark.slow
+def test_a_search_without_a_fix_names_what_it_withheld():
+    result = find(import_text(FILES["nginx"]), "errors", locks=["strategy", "retries"]).result
+    assert not result.fixes and GUESSED_RATE in result.caveat
 
 
 def test_backups_are_counted_apart():

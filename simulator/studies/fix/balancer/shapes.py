@@ -14,12 +14,12 @@ from simulator.systems.load_balancer.remedies.routing import has_affinity
 OF_ONE_SERVER = (*WAITS_MS, "connect_timeout", "one_retry", "retry_elsewhere", "no_retries", "no_ejection", "idle_timeout")
 RESPONSE_TIMEOUTS = ("attempt_timeout", "generous_timeout", "total_timeout")
 OF_TCP = (*WAITS_MS, "connect_timeout")
-MOVING_CONNECTIONS = ("least_connections", "zone", "one_retry", "two_retries", "retry_elsewhere")
+MOVING_CONNECTIONS = ("least_connections", "zone", "one_retry", "two_retries", "retry_elsewhere", "health_interval")
 
 ONLY_SERVER = N_("Health checks and ejection: with one server, they can only take the whole site down. Add a second server first.")
 NO_WAITING = N_("Waiting for a restart: NGINX has no setting for it, and neither have the TCP proxies of Envoy and Traefik.")
 TCP = N_(
-    "Health checks, limits and idle timeouts of a TCP pool: they depend on its protocol. "
+    "New health checks, limits and idle timeouts of a TCP pool: they depend on its protocol. "
     "MySQL, for example, blocks a proxy whose checks only connect."
 )
 GUESSED_SIZE = N_("More servers: the right number depends on your request rate. Add a log, or state the rate.")

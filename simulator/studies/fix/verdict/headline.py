@@ -68,8 +68,9 @@ def write_caveat(sheet: Sheet, own: Entry, fixes: Sequence[Entry], seeds: int) -
         if sheet.list_passed(own) == sheet.evidence.goals:
             return Phrase(N_("Each test had {seeds} runs. Another fault, or a larger one, may still break it."), **values)
         tried = sheet.evidence.count_candidates()
-        untried = joined(Phrase(N_("No remedy applies that is not locked or withheld.")), *sheet.texts.withheld[-1:])
-        return counted(tried, NONE_BETTER, **values) if tried else untried
+        outcome = counted(tried, NONE_BETTER, **values) if tried else Phrase(N_("No remedy applies that is not locked or withheld."))
+        is_explained = tried and sheet.texts.weakness
+        return outcome if is_explained else joined(outcome, *sheet.texts.withheld[-1:])  # the last is the most specific
     template = N_("Fix {letter} is worse than your setup: {harm}.")
     # Only a search of an earlier release has such a fix.
     warnings = [Phrase(template, letter=fix.letter, harm=sheet.describe_harm(harm)) for fix in fixes for harm in sheet.list_harm(fix)[:1]]

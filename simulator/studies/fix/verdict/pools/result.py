@@ -148,6 +148,9 @@ def _name_short_pools(result: FixResult, overview: Overview, found: Found) -> st
 
 def _name_alternatives(overview: Overview, found: Found) -> str:
     """Only a pool's own search offers a change that does harm."""
-    pools = [pool for pool, result in found.items() if result.alternative]
-    template = N_("A search in one pool alone also offers a change with a drawback for {names}.")
-    return Phrase(template, names=overview.list_names(pools)) if pools else ""
+    offered = {pool: result.alternative for pool, result in found.items() if result.alternative}
+    if not offered:
+        return ""
+    template = N_("A search in one pool alone also offers a change with a drawback for {names}, such as: {changes}.")
+    changes = enumerated([change.title for change in next(iter(offered.values())).changes])
+    return Phrase(template, names=overview.list_names([*offered]), changes=changes)
