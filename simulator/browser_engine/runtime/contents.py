@@ -21,7 +21,7 @@ _is_excluded = matcher("""
     parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view parts/jit/numba_*
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
-    browser_engine/runtime inputs/architectures inputs/import_inputs inputs/proxy_terms
+    browser_engine/runtime inputs/architectures inputs/import_inputs inputs/pool_traffic inputs/proxy_terms inputs/replayed_log
     studies/stress/balancer/default_proxies
 """)
 
