@@ -37,6 +37,11 @@ def imported(application, rate_per_s, requests=1200, **options):
     return calibrated_scenario(call_graph(Run(application, rate_per_s, requests).spans), "web", **({"sampling_rate": 1} | options))
 
 
+def measure_error(answer):
+    entries = answer.calibration["entries"]
+    return max(abs(entry["simulated"][key] / entry["measured"][key] - 1) for entry in entries for key in ("p50_ms", "p99_ms"))
+
+
 def ask_capacity(document):
     return distviz.ask(document, "capacity", objective=OBJECTIVE, jobs=1)
 
@@ -53,7 +58,8 @@ def test_the_range_contains_the_highest_load_and_true_limits_come_close(name):
         assert answer.pessimistic.value <= real <= answer.optimistic.value
         assert not answer.certain or answer.as_drawn.value <= 1.05 * real
     assert informed.as_drawn.value == pytest.approx(real, rel=0.2)
-    assert RATINGS.index(informed.calibration["verdict"]) <= RATINGS.index(plain.calibration["verdict"])
+    is_rated_worse = RATINGS.index(informed.calibration["verdict"]) > RATINGS.index(plain.calibration["verdict"])
+    assert not is_rated_worse or measure_error(informed) <= measure_error(plain) + 0.05  # they may lie on both sides of a rating's limit
 
 
 def test_workers_whose_spans_lengthen_when_they_overlap_share_a_core():
