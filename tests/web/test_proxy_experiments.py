@@ -48,7 +48,12 @@ def test_the_defaults_are_the_current_strategy_and_those_of_the_product(visitor,
 
 @pytest.mark.proof
 def test_the_headline_compares_with_the_current_strategy_at_the_scenarios_load(visitor):
-    grid = sweep(visitor, [RANDOM, CURRENT, LEAST], loads(14, 28))
+    document = imported(visitor)
+    document["config"]["arrivals"]["rate_per_s"] = 28
+    for group in document["config"]["servers"]:
+        group["slots"] = 1  # with the example's four workers, requests hardly queue
+    axes = [{"path": "strategy", "values": [RANDOM, CURRENT, LEAST]}, loads(14, 28)]
+    grid = experiment(visitor, {"document": document, "seeds": 6, "axes": axes})[0]
     assert "at the scenario's load, Weighted least connections beats the current strategy" in grid["answer"]["sentence"]
     assert grid["changes"][0]["title"] == "Weighted least connections"
     assert [[value.get("current", False) for value in axis["values"]] for axis in grid["axes"]] == [[False, True, False], [False, True]]
