@@ -59,6 +59,6 @@ def test_why_and_the_counterexample_stay_at_the_stale_read(page, tmp_path):
 def test_a_warning_of_a_valid_test_has_a_counterexample(page, tmp_path):
     replayed = opened(page, tmp_path, FORGETFUL, workload="txn-rw-register", consistency_models=("read-committed",))
     wrong = replayed.history[replayed.results["warnings"][0]["decisive"]]
-    page.locator(".inspector .promise", has_text="misses its own write").get_by_role("button", name="Show the counterexample").click()
+    page.locator(".inspector .promise", has_text="ever read another").get_by_role("button", name="Show the counterexample").click()
     expect_cursor_at(page, wrong)
     expect(page.locator(".verdict-part .decisive")).to_contain_text(f"T{wrong['id']} [")
