@@ -129,7 +129,7 @@ def test_every_kernel_sends_the_same_requests_for_the_same_seed(arrivals):
     sent = {row[0]: row[1] for row in balancer.rows}
     unit = Unit(send, types.void(StateView(state, {}), types.float64[:, ::1]), (ahead, laws, rate_curve, workload))
     behind, found, interpreted = addresses(state, ()), *np.zeros((2, 2, 1 + max(sent)))
-    plain = mirrored(new_state(config, 1), ("cells",), ())
+    plain = mirrored(new_state(config, 1), ("cells",), (), {})
     Program({"curved": int(state.rules["curved"][0])}, {}).translated(send)(plain.mirror.before_call(plain), view(interpreted))
     entry_point(unit)(behind.ctypes.data, found)
     assert interpreted.tolist() == found.tolist()

@@ -5,7 +5,7 @@ when the kernel first uses it, and written back when other code accesses its arr
 """
 
 import builtins
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache
 from operator import attrgetter
 from struct import Struct
@@ -173,12 +173,12 @@ class Mirror:
     """Keeps a State consistent with its view, which is the `s` of the kernel's functions. The view also has slots for `functions`.
 
     held: arrays of which Python code keeps references to single records across kernel calls. They are written back after every call, and
-    all other arrays when they are accessed. heap_size: the field of `cells[0]` that holds the number of events in the heap, if any.
+    all other arrays when they are accessed. heap_sizes: for each heap, the field of `cells[0]` that holds its number of events.
     """
 
-    def __init__(self, state: NamedTuple, held: tuple[str, ...], functions: tuple[str, ...], heap_size: str) -> None:
+    def __init__(self, state: NamedTuple, held: tuple[str, ...], functions: tuple[str, ...], heap_sizes: Mapping[str, str]) -> None:
         self.view: Any = _view_class((*state._fields, *functions))()  # its attributes are the fields of the kernel's own State
-        self._fields, self._held, self._heap_size = state._fields, held, heap_size
+        self._fields, self._held, self._heap_sizes = state._fields, held, heap_sizes
         self._node_lists = [name for name, array in state._asdict().items() if array.dtype in _NODE_CLASSES and array.ndim == 1]
         self._last_state: Mirrored | None = None
         self._arrays: dict[str, Array] = {}
@@ -194,7 +194,7 @@ class Mirror:
         for name in self._node_lists:
             nodes: NodeList = getattr(self.view, name)
             if not nodes.loaded:
-                nodes.load(getattr(self.view.cells[0], self._heap_size) if nodes.node_class is HeapNode else len(nodes))
+                nodes.load(getattr(self.view.cells[0], self._heap_sizes[name]) if nodes.node_class is HeapNode else len(nodes))
         return self.view
 
     def write_back(self, name: str) -> None:
@@ -219,11 +219,11 @@ class Mirrored(tuple[Array, ...]):
     mirror: Mirror
 
 
-def mirrored(state: NamedTuple, held: tuple[str, ...], functions: Iterable[str], heap_size: str = "on_the_way") -> Mirrored:
+def mirrored(state: NamedTuple, held: tuple[str, ...], functions: Iterable[str], heap_sizes: Mapping[str, str]) -> Mirrored:
     """`state` as an instance of a subclass of both its own class and Mirrored. See Mirror for the arguments."""
     cached = tuple(name for name, array in state._asdict().items() if array.dtype.names and name not in held)
     result: Mirrored = _mirrored_class(type(state), cached)(*state)
-    result.mirror = Mirror(state, held, tuple(functions), heap_size)
+    result.mirror = Mirror(state, held, tuple(functions), heap_sizes)
     return result
 
 

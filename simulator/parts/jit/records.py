@@ -44,5 +44,5 @@ def rebuild(tree: NDArray[np.void], slots: range | None = None) -> None:
 
 
 def concatenate(first: NDArray[np.void], second: NDArray[np.void]) -> NDArray[np.void]:
-    """np.concatenate for vectors of the same records. NumPy itself would compare and copy them field by field."""
+    """np.concatenate for arrays of the same records. NumPy itself would compare and copy them field by field."""
     return np.concatenate([first.view(np.uint8), second.view(np.uint8)]).view(first.dtype)

@@ -14,13 +14,14 @@ from simulator.parts.jit.records import joined as _joined, record as _record
 
 CELLS = _record(
     "now sequence room events next_arrival arrival_sequence free_request free_rows "
-    "in_system area on_the_way first_deadline timeout warm keep rows "
+    "in_system area on_the_way travelling first_deadline timeout warm keep rows "
     "sojourn next_k latency_min latency_max last_deadline arrival_law service_law "
     "base base_nominal drawn stale refresh watched changed deed deed_of retrying attempts retries hedges over_budget others reached dispatching "
     "repeated late unrepeatable unrepeatable_harmed",
     "factor carry base_expected",
 )
 """The single numbers that change. room: so many events may pass before it asks for more, or says what changed; on_the_way: size of the heap;
+travelling: of `messages`;
 timeout (of the main route), warm: in ns (-1: no timeout); area (request-ns in the system, see kernel/counters.py) and sojourn (summed time
 in system of the requests that count and are over) since Python last took them away. The arrivals have a clock of their
 own, the nominal one, which runs `factor` times as fast as simulated time; the two showed base_nominal
@@ -97,6 +98,9 @@ hit_demand: its demand without a miss penalty; via: its row of `routes`. A timer
 there is none: an event of another number is void."""
 ROW = REQUEST.names[:15]
 """What is kept of an attempt that is over, in this order; -1 as `attempt`: only an error on its way, not kept."""
+
+ALARM = _record("time sequence entry_time entry")
+"""The latest timeout of one kind that was set for a row of the pool. entry: the sequence number of its entry in the heap."""
 
 NODE = _joined(
     _record("state slots first free head tail queued limit served_to queue_area busy_area max_queue sent ok sojourn left waits_since",
@@ -212,7 +216,9 @@ State = namedtuple("State", (
     "asked",       # int64[m]: key of each recorded request
     "stops",       # float64[g, 4]: parameters of the law of the lengths of stops
     "tree",        # MATCH[2 * 2**i]
-    "heap",        # MESSAGE[p]
+    "heap",        # MESSAGE[h]: timers, and all other events that have no structure of their own
+    "messages",    # MESSAGE[p]: a heap of the attempts that are on a leg with a delay
+    "alarms",      # ALARM[p, ALARMS], or [p, 0] unless the rule `timed` is set
     "histogram",   # int64[b, 2]: count and sum of the latencies in each bucket
     "rows",        # int64[q, 15]: requests that are over, until Python takes them away
     "eligible",    # int64[b, n]: servers that each balancer may choose, ascending
@@ -247,9 +253,11 @@ IN_TURN, AT_RANDOM, BY_SOURCE, DNS, ANYCAST, IN_RUNS = range(6)
 """placement."""
 RUN_LENGTH = 16
 """Connections that an NGINX worker accepts before the next one has its turn (NGINX 1.22, ngx_event_accept.c)."""
-LEG_END, TRY_TIMEOUT, RETRY, HEDGE, SHEDDING, CANCEL, THOUGHT, STRIKE, DISPATCH, QUEUE_TIMEOUT, SLOT_RELEASE, ROUTE_TIMEOUT = range(12)
+ALARMS = 4
+TRY_TIMEOUT, HEDGE, QUEUE_TIMEOUT, ROUTE_TIMEOUT = range(ALARMS)
+LEG_END, RETRY, SHEDDING, CANCEL, THOUGHT, STRIKE, DISPATCH, SLOT_RELEASE = range(ALARMS, 12)
 STOP, SLOWNESS, WARMING, IDLE, FAILOVER = range(32, 37)
-"""kind of an event in the heap; from STOP on those of servers and balancers."""
+"""kind of an event in the heap; the first are alarms (kernel/alarms.py), and from STOP on those of servers and balancers."""
 FIFO, SHARING, PRIORITY = range(3)
 DISCIPLINES = ("fifo", "sharing", "priority")
 WARM_STEPS = 10

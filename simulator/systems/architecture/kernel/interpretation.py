@@ -28,7 +28,7 @@ _TASK_CODEC = object_view.codec_of(Task.dtype)
 
 def interpreted(state: State, strategies: list[Strategy]) -> tuple[State, RunKernel]:
     """`state` as a Mirrored State, and the interpreted `loop.run` for it and for links with these strategies."""
-    mirrored, adapter_state = object_view.mirrored(state, HELD, ADAPTERS, "heap_size"), SimpleNamespace()
+    mirrored, adapter_state = object_view.mirrored(state, HELD, ADAPTERS, {"heap": "heap_size"}), SimpleNamespace()
     for name in ADAPTERS:
         by_link = [adapt(_with_buffers(getattr(strategy, name)), name) for strategy in strategies]
         setattr(mirrored.mirror.view, name, _dispatch_by_link(by_link, adapter_state))

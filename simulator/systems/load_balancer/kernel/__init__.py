@@ -1,6 +1,6 @@
 """The traffic kernel: request processing as functions over arrays, compiled to WebAssembly or by Numba.
 
-All state is in the arrays of a State (initial_state.py). event_loop.py takes the earliest event from four sources, each in the structure
+All state is in the arrays of a State (initial_state.py). event_loop.py takes the earliest event from five sources, each in the structure
 that is cheapest for it, and can stop between any two events without changing the result. A request passes through these modules:
 
     arrivals, sessions               the client sends it
@@ -15,8 +15,8 @@ that is cheapest for it, and can stop between any two events without changing th
     completion, attempts             the response or failure, and any retry (retry_rules) or hedge
 
 Retries, hedges and fan-out parts are rows that point to attempt 0. In that row only `outcome` and `done` describe the whole request.
-Timers are cancelled by forgetting their event number, so they still fire and count as events. An event may write only a bounded number
-of rows, which is why a server sheds one request per event.
+Timers are cancelled by forgetting their event number; alarms.py keeps cancelled timeouts out of the heap. An event may write only a
+bounded number of rows, which is why a server sheds one request per event.
 
 The same source runs in three forms with the same trace: compiled in full, compiled without the features that a config does not use
 (lean.py), and interpreted. Tests compare it request by request with the reference implementation in

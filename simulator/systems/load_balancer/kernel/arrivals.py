@@ -5,6 +5,7 @@ import numpy as np
 from simulator.parts.load.ahead import next_arrival
 from simulator.parts.load.workload import FIRST_THOUGHTS, class_of, demand_apart, strike_gap, strike_source, think_time, zipf_between
 from simulator.systems.load_balancer.kernel.admission import deposit
+from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.attempts import another_attempt, watch_attempt
 from simulator.systems.load_balancer.kernel.counters import enter_system
 from simulator.systems.load_balancer.kernel.discovery import find_balancer
@@ -119,7 +120,7 @@ def watch_route_deadline(s, c, r):
     """The list of deadlines is ordered only because they share one timeout, so a request on another route gets a timer."""
     timeout = s.routes[np.uint64(s.pool[r].via)].timeout
     if timeout >= 0:
-        s.pool[r].deadline_sequence = later(s, c, c.now + timeout, ROUTE_TIMEOUT, np.int64(r))
+        s.pool[r].deadline_sequence = set_alarm(s, c.now + timeout, ROUTE_TIMEOUT, r)
 
 
 @inline

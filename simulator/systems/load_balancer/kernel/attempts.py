@@ -15,6 +15,7 @@ import numpy as np
 from simulator.engine.chance import uniform
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.kernel.admission import withdraw
+from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.discovery import find_balancer
 from simulator.systems.load_balancer.kernel.retry_rules import is_idempotent, is_retried
 from simulator.systems.load_balancer.kernel.retry_targets import plan_retry
@@ -31,9 +32,9 @@ def watch_attempt(s, r):
     c, rules, request = s.cells[0], s.rules[0], s.pool[r]
     route = s.routes[np.uint64(request.via)]
     if route.try_timeout >= 0:
-        request.try_timer = later(s, c, c.now + route.try_timeout, TRY_TIMEOUT, r)
+        request.try_timer = set_alarm(s, c.now + route.try_timeout, TRY_TIMEOUT, r)
     if request.attempt == 0 and rules.hedges > 0 and (not route.idempotent_only or is_idempotent(s, request)):
-        request.hedge_timer = later(s, c, c.now + rules.hedge_after, HEDGE, r)
+        request.hedge_timer = set_alarm(s, c.now + rules.hedge_after, HEDGE, r)
 
 
 @plain
@@ -150,7 +151,7 @@ def hedge(s, p):
     whole.open += 1
     c.hedges += 1
     if whole.made < rules.hedges:
-        whole.hedge_timer = later(s, c, c.now + rules.hedge_after, HEDGE, p)
+        whole.hedge_timer = set_alarm(s, c.now + rules.hedge_after, HEDGE, p)
     return another_attempt(s, p, 0)
 
 

@@ -1,7 +1,7 @@
 """The traffic kernel: one loop over the events of a load balancer, compiled by Numba.
 
-Events are ordered by (time, sequence in which they were scheduled). There are four sources of
-them: the next arrival, the tournament of departures, the heap of messages on their way and of
+Events are ordered by (time, sequence in which they were scheduled). There are five sources of
+them: the next arrival, the tournament of departures, the heap of messages on their way, the heap of
 timers, and the list of deadlines (the main route's timeout, so the order of sending is the order of
 the deadlines). A leg without delay takes no event: the request is there at once.
 
@@ -40,7 +40,7 @@ from simulator.systems.load_balancer.layout import (
     SERVER_BACK, SHARING, TABLE_STALE, TO_BALANCER, TO_BALANCER_AGAIN, TO_CLIENT, TO_SERVER, WAITING, CONNECTING, RESENDING,
 )
 
-ARRIVAL, DEPARTURE, MESSAGE, DEADLINE = range(4)
+ARRIVAL, DEPARTURE, MESSAGE, TIMER, DEADLINE = range(5)
 EVENTS_AT_ONCE = 16
 """One event puts fewer than so many others into the heap."""
 
@@ -93,6 +93,11 @@ def happen(s, c, kind):
         return r, travel(s, r, CLIENT_OUT, TO_BALANCER)
     if kind == DEPARTURE:
         return vacate(s, c), AT_SERVER
+    if kind == MESSAGE:
+        r = np.uint64(s.messages[0].what)
+        heap_drop(s.messages, c.travelling)
+        c.travelling -= 1
+        return r, s.pool[r].stage
     if kind == DEADLINE:
         give_up(s, c, np.uint64(c.first_deadline))
         return np.uint64(0), WAITING
@@ -171,8 +176,10 @@ def next_event(s, c):
     first = s.tree[1]
     if before(first.time, first.sequence, time, sequence):
         kind, time, sequence = DEPARTURE, first.time, first.sequence
+    if c.travelling > 0 and before(s.messages[0].time, s.messages[0].sequence, time, sequence):
+        kind, time, sequence = MESSAGE, s.messages[0].time, s.messages[0].sequence
     if c.on_the_way > 0 and before(s.heap[0].time, s.heap[0].sequence, time, sequence):
-        kind, time, sequence = MESSAGE, s.heap[0].time, s.heap[0].sequence
+        kind, time, sequence = TIMER, s.heap[0].time, s.heap[0].sequence
     if c.first_deadline >= 0:
         request = s.pool[np.uint64(c.first_deadline)]
         if before(request.sent + c.timeout, request.deadline_sequence, time, sequence):

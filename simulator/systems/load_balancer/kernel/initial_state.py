@@ -23,7 +23,7 @@ from simulator.systems.load_balancer.kernel.workspace import borrowed
 from simulator.systems.load_balancer.layout import (
     AHEAD, ATTACK, BALANCER, CELLS, DISCIPLINES, FIFO, GROUP, IDLE_CONNECTION, IDLE_POOL, KIND, LEG, LEGS, NODE,
     OUTCOMES_AT_MOST, RESOLVED, ROW, RULES, SLOT, UPSTREAM, WARM_STEPS, State, empty_pool, empty_strategy_memory,
-    CACHE_ENTRY, SERVER_CACHE,
+    ALARM, ALARMS, CACHE_ENTRY, SERVER_CACHE,
 )
 
 PLACEMENTS = ("in_turn", "at_random", "by_source", "dns", "anycast", "in_runs")
@@ -81,14 +81,16 @@ def _unsown(config, asked: np.ndarray, keep: bool) -> State:
     balancers = config.balancers.count
     memory, shared, truth = empty_strategy_memory(0, balancers)
     rows = POOL_AT_FIRST if keep else min(POOL_AT_FIRST, 64 + 4 * sum(group.slots for group, _index in servers))
+    rules = _rules(config)
     state = State(
-        cells=_cells(config, keep, rows), rules=_rules(config), outcomes=np.zeros((2, OUTCOMES_AT_MOST), np.int64),
+        cells=_cells(config, keep, rows), rules=rules, outcomes=np.zeros((2, OUTCOMES_AT_MOST), np.int64),
         legs=_legs(config), nominal=np.zeros(AHEAD, np.int64), ahead=np.zeros((2, AHEAD)), gaps=np.zeros(8),
         demands=np.zeros(4), **_work(config), pooled=np.zeros(0, np.int64), spare=np.zeros((balancers, config.zones.count)),
         recorded=np.zeros((2, 0), np.int64),
         pool=empty_pool(rows), nodes=np.zeros(0, NODE), slots=np.zeros(0, SLOT), groups=_groups(config),
         stops=_stops(config), **new_fronts(config, asked), tree=empty_tree(1),
-        heap=np.zeros(2 * rows + _closed(config), MESSAGE),
+        heap=np.zeros(2 * rows + _closed(config), MESSAGE), messages=np.zeros(rows, MESSAGE),
+        alarms=np.zeros((rows, ALARMS * int(rules["timed"][0])), ALARM),
         histogram=np.zeros((BUCKETS, 2), np.int64), rows=np.zeros((ROWS if keep else 0, len(ROW)), np.int64),
         eligible=np.zeros((balancers, 0), np.int64), choice=np.zeros(balancers, np.int64),
         in_flight=np.zeros((balancers, 0), np.int64), full_weight=np.zeros(0),
@@ -173,7 +175,8 @@ def with_larger_pool(state: State) -> State:
     pool["next"][-1] = state.cells["free_request"][0]
     state.cells["free_request"] = size
     state.cells["free_rows"] += size
-    return with_larger_heap(state._replace(pool=pool))
+    messages, alarms = (concatenate(old, np.zeros(old.shape, old.dtype)) for old in (state.messages, state.alarms))
+    return with_larger_heap(state._replace(pool=pool, messages=messages, alarms=alarms))
 
 
 def with_larger_heap(state: State) -> State:

@@ -56,7 +56,7 @@ def mirrored(state: State, strategy: Strategy) -> Mirrored:
     """Prepare `state` for the interpreted kernel. The strategy's functions run as plain Python."""
     if isinstance(state, Mirrored):
         return state
-    result = _mirrored(state, HELD, ("pick", "observe", "served"))
+    result = _mirrored(state, HELD, ("pick", "observe", "served"), {"heap": "on_the_way", "messages": "travelling"})
     _attach_strategy(result.mirror.view, strategy, *(int(state.rules[name][0]) for name in ("tables", "narrows", "strategy_key")))
     return result
 

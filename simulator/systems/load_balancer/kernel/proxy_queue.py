@@ -9,6 +9,7 @@ Source: HAProxy 2.6, queue.c.
 
 import numpy as np
 
+from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.proxy_state import ACCEPT, PER_SERVER, SHARED
 from simulator.systems.load_balancer.kernel.scheduling import later, plain
 from simulator.systems.load_balancer.kernel.state_types import Index, Kernel, Row
@@ -51,7 +52,7 @@ def enqueue(s: Kernel, r: Row, b: Index, number: int) -> int:
     if s.rules[0].retrier == BALANCER:
         request.try_timer = -1
     if number != ACCEPT and policy.queue_timeout >= 0:
-        request.queue_timer = later(s, c, c.now + policy.queue_timeout, QUEUE_TIMEOUT, r)
+        request.queue_timer = set_alarm(s, c.now + policy.queue_timeout, QUEUE_TIMEOUT, r)
     if line.head < 0:
         line.head = int(r)
     else:
@@ -126,11 +127,9 @@ def line_to_serve(s: Kernel, b: int, server: int) -> int:
 
 
 @plain
-def expire(s: Kernel, r: Row, sequence: int) -> tuple[Row, int]:
-    """(row, stage): attempt r fails if it is still queued."""
+def expire(s: Kernel, r: Row) -> tuple[Row, int]:
+    """(row, stage): attempt r has been queued for too long, and fails."""
     request = s.pool[r]
-    if request.stage != QUEUED or request.queue_timer != sequence:
-        return r, WAITING
     b = np.uint64(request.balancer)
     dequeue(s, b, request.line)
     request.answer = OVERFLOW

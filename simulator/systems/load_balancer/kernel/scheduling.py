@@ -24,9 +24,15 @@ def take_sequence(c):
 def later(s, c, time, kind, what):
     """An event of `kind` concerning `what` will happen at `time`; its sequence number."""
     sequence = take_sequence(c)
+    push_event(s, c, time, sequence, kind, np.int64(what))
+    return sequence
+
+
+@plain
+def push_event(s, c, time, sequence, kind, what):
+    """Put an event that has its sequence number into the heap."""
     heap_push(s.heap, c.on_the_way, time, sequence, what, kind)
     c.on_the_way += 1
-    return sequence
 
 
 @inline
@@ -58,7 +64,8 @@ def take_time(s, r, law, cross):
     c, request, arrival = s.cells[0], s.pool[r], s.cells[0].now + cross
     if law.law != laws.NO_DELAY:
         arrival += laws.delay(law.law, law.a, law.b, law.key, draws(request))
-    later(s, c, arrival, LEG_END, r)
+    heap_push(s.messages, c.travelling, arrival, take_sequence(c), r, LEG_END)
+    c.travelling += 1
     return arrival
 
 

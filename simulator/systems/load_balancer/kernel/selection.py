@@ -8,6 +8,7 @@ import numpy as np
 
 from simulator.parts.balancing.hashing import hashed
 from simulator.parts.balancing.proxy_hashes import is_among
+from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.assignment import assign, find_route
 from simulator.systems.load_balancer.kernel.balancers import at_once, is_lost, is_own, pinned_server
 from simulator.systems.load_balancer.kernel.completion import awaited, release
@@ -16,7 +17,7 @@ from simulator.systems.load_balancer.kernel.passive_checks import is_suspended, 
 from simulator.systems.load_balancer.kernel.proxy_queue import can_accept, enqueue, is_full, signal_free
 from simulator.systems.load_balancer.kernel.proxy_state import ACCEPT, PER_SERVER, SHARED, SKIP_FULL, UNTRIED, WAIT_FOR_ANY
 from simulator.systems.load_balancer.kernel.retry_targets import note_tried, was_tried
-from simulator.systems.load_balancer.kernel.scheduling import draws, later, plain, whole_of
+from simulator.systems.load_balancer.kernel.scheduling import draws, plain, whole_of
 from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel, Row
 from simulator.systems.load_balancer.layout import ANSWERED, BALANCER, LOST, NO_SERVER, OVERFLOW, TRY_TIMEOUT
 
@@ -41,7 +42,7 @@ def leave_queue(s: Kernel, r: Row) -> int:
     elif request.answer != OVERFLOW:
         try_timeout = s.routes[np.uint64(request.via)].try_timeout
         if rules.retrier == BALANCER and try_timeout >= 0:
-            request.try_timer = later(s, c, c.now + try_timeout, TRY_TIMEOUT, r)
+            request.try_timer = set_alarm(s, c.now + try_timeout, TRY_TIMEOUT, r)
         b = np.uint64(request.balancer)
         stage = select(s, r, b) if request.line == ACCEPT else send(s, r, b, request.line - PER_SERVER)
     return stage

@@ -132,6 +132,8 @@ class Attempt(Protocol):
     given_up: int
     is_retry: int
     try_timer: int
+    hedge_timer: int
+    deadline_sequence: int
     tried_low: int
     tried_high: int
     stays_at: int
@@ -152,6 +154,15 @@ class Attempt(Protocol):
     delivered: int
     via: int
     demand: float
+
+
+class Alarm(Protocol):
+    """layout.ALARM."""
+
+    time: int
+    sequence: int
+    entry_time: int
+    entry: int
 
 
 class Node(Protocol):
@@ -294,6 +305,7 @@ class Kernel(Protocol):
     policy: Sequence[Policy]
     guards: Sequence[Guard]
     pool: Array[Attempt]
+    alarms: Grid[Alarm]
     nodes: Array[Node]
     groups: Array[Group]
     kinds: Array[Kind]

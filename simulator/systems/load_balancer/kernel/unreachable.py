@@ -9,6 +9,7 @@ Sources: RFC 6298 (the first timeout of 1 s, and its doubling); Linux, tcp(7) (t
 import numpy as np
 
 from simulator.engine.clock import MS, NEVER, S
+from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.completion import awaited
 from simulator.systems.load_balancer.kernel.scheduling import later, plain, travel
 from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel, Row
@@ -51,7 +52,7 @@ def keep_connecting(s: Kernel, r: Row) -> int:
         return wait_to_connect(s, r)
     request.at_server = now
     if has_connect_phase(s, request):
-        request.try_timer = later(s, s.cells[0], now + s.routes[np.uint64(request.via)].try_timeout, TRY_TIMEOUT, r)
+        request.try_timer = set_alarm(s, now + s.routes[np.uint64(request.via)].try_timeout, TRY_TIMEOUT, r)
     return TO_SERVER
 
 
