@@ -17,7 +17,7 @@ CELLS = _record(
     "in_system area on_the_way travelling first_deadline timeout warm keep rows "
     "sojourn next_k latency_min latency_max last_deadline arrival_law service_law "
     "base base_nominal drawn stale refresh watched changed deed deed_of retrying attempts retries hedges over_budget others reached dispatching "
-    "repeated late unrepeatable unrepeatable_harmed",
+    "repeated late counts_late sampled unrepeatable unrepeatable_harmed",
     "factor carry base_expected",
 )
 """The single numbers that change. room: so many events may pass before it asks for more, or says what changed; on_the_way: size of the heap;
@@ -33,7 +33,8 @@ waiting for their time; attempts, retries, hedges, over_budget: how many there w
 the budget forbade; others: requests sent that are no arrivals of the law, but of attacks; reached: stops behind it
 in this call; dispatching: a DISPATCH event is scheduled; base_expected: how
 many arrivals were to be expected until `base`, where the rate follows a curve; repeated: how often a non-idempotent request
-reached a server once more; unrepeatable, unrepeatable_harmed: see count_unrepeatable in kernel/retry_rules.py; late: its limit, in ns."""
+reached a server once more; unrepeatable, unrepeatable_harmed: see count_unrepeatable in kernel/retry_rules.py; late: its limit, in ns;
+counts_late: samples count the requests that have become late since the time `sampled`."""
 
 RULES = _record(
     "timed ordered restless watchful pooled fronted observes watches guarded sheds cancels zoned cross serves truthful tables several balancers placement population "

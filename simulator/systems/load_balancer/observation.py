@@ -10,9 +10,10 @@ from simulator.engine.replication import Order
 from simulator.parts.balancing.outcomes import list_failures
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.kernel.workspace import release
-from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, OK
+from simulator.systems.load_balancer.layout import COUNTED
 from simulator.systems.load_balancer.offered import mean_work_ns
 from simulator.systems.load_balancer.recorder import sent
+from simulator.systems.load_balancer.sample_rows import ATTEMPTS, BACKLOG, FAILED_AFTER_WARM_UP, LATE, LATE_BY_SERVER, LATE_IN_SERVICE
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from simulator.systems.load_balancer.summary import present_ns, utilisation
 from simulator.systems.load_balancer.totals import ScriptedRun, Totals
@@ -41,68 +42,37 @@ class Observation:
     has_skipped: bool
 
 
-class _Sampler:
-    """A sample must cost little more than the requests between two of them, so it looks at single requests only if some are late."""
-
-    def __init__(self, run: LoadBalancer, watched: Sequence[int]) -> None:
-        self._run, self._watched = run, list(watched)
-        self._sampled_ns = 0
-        self.rows: list[tuple[int, int, int, int]] = []
-        self.late_servers: list[NDArray[np.int64]] = [np.zeros(0, np.int64)]
-        self.late_in_service = 0
-
-    def take(self) -> None:
-        state = self._run.state
-        attempts, failed = state.nodes["sent"].tolist(), sum(state.outcomes[COUNTED].tolist()[OK + 1 :])
-        self.rows.append((sum(attempts), sum(attempts[server] for server in self._watched), failed, self._count_late()))
-
-    def collect(self) -> NDArray[np.int64]:
-        samples = np.array(self.rows, np.int64)
-        samples[:, :3] = np.diff(samples[:, :3], axis=0, prepend=0)
-        queued = self._run.recorder.waiting(0, len(self._run.state.nodes)).sum(axis=1)
-        return np.column_stack([samples, queued[: len(samples)]])
-
-    def _count_late(self) -> int:
-        run, state, pool = self._run, self._run.state, self._run.state.pool
-        since_ns, self._sampled_ns = self._sampled_ns, run.now_ns
-        late_ns = state.kinds["late"][pool["kind"]] if len(state.kinds) else state.cells["late"][0]
-        due_ns = pool["sent"] + late_ns
-        (rows,) = ((due_ns < run.now_ns) & (due_ns >= since_ns)).nonzero()
-        if not len(rows):
-            return 0
-        rows = rows[pool["sent"][rows] >= run.warm_ns]
-        rows = rows[(pool["outcome"][rows] == IN_SYSTEM) & (pool["stage"][rows] != NOWHERE) & (pool["attempt"][rows] == 0)]
-        if len(rows):
-            starts_ns, limits_ns = pool["start"][rows], due_ns[rows] - pool["sent"][rows]
-            self.late_servers.append(pool["server"][rows])
-            self.late_in_service += int(np.count_nonzero((starts_ns >= 0) & (starts_ns + limits_ns < run.now_ns)))
-        return len(rows)
-
-
 def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> Observation:
     """Run `order`, which needs `late_ns`. watched: indices of servers."""
-    assert order.late_ns is not None
     script = ScriptedRun(config, seed, order)
-    run, sampler = script.run, _Sampler(script.run, watched)
-    for index in range(1, order.samples + 1):
-        script.advance(min(index * script.sample_ns, order.duration_ns))
-        sampler.take()
-    run.recorder.touch(run.state, run.now_ns)
+    run = script.run
+    run.cells["counts_late"] = run.recorder.keeps_rows = True
+    script.advance_to_end()
     load = _measure_load(run)  # before the graceful stop
-    totals, late = script.finish(), np.concatenate(sampler.late_servers)
+    totals, rows = script.finish(), run.recorder.rows(len(run.state.nodes))
+    sums = rows.sum(axis=0)
     observation = Observation(
         totals=totals,
         failures=list_failures(run.state.outcomes[COUNTED].tolist()),
         load=load,
-        samples=sampler.collect(),
+        samples=_collect_series(rows, watched),
         attempts=run.state.nodes["sent"].copy(),
-        late_by_server=np.bincount(late[late >= 0], minlength=len(run.state.nodes)),
-        late_in_service=sampler.late_in_service,
-        late_total=len(late),
+        late_by_server=sums[LATE_BY_SERVER],
+        late_in_service=int(sums[LATE_IN_SERVICE]),
+        late_total=int(sums[LATE]),
         has_skipped=script.has_skipped,
     )
     release(run.state)
     return observation
+
+
+def _collect_series(rows: NDArray[np.int64], watched: Sequence[int]) -> NDArray[np.int64]:
+    """The columns of SERIES, from the kernel's samples."""
+    attempts = rows[:, ATTEMPTS]
+    so_far = attempts.sum(axis=1), attempts[:, list(watched)].sum(axis=1), rows[:, FAILED_AFTER_WARM_UP]
+    series = np.array([*so_far, rows[:, LATE], rows[:, BACKLOG].sum(axis=1)]).T
+    series[1:, : len(so_far)] -= series[:-1, : len(so_far)]
+    return series
 
 
 def _measure_load(run: LoadBalancer) -> float:

@@ -2,27 +2,8 @@
 
 import numpy as np
 
-from simulator.systems.load_balancer.actions import PAUSED, REMOVED
-from simulator.systems.load_balancer.kernel.proxy_state import PER_SERVER
-from simulator.systems.load_balancer.layout import IN_SYSTEM, NOWHERE, PENDING, SHARING, State
-
-
-def at_servers(state: State) -> np.ndarray:
-    """int64[n]: requests queued for each server, in its own queue or at a balancer for a connection to it.
-
-    Requests that wait for any server are divided evenly among the primary servers.
-    """
-    queued: np.ndarray = state.nodes["queued"].astype(np.int64)
-    if state.rules["pooled"][0] and any(state.fronts["pending"].tolist()):
-        pending = state.pool["server"][state.pool["stage"] == PENDING]
-        queued += np.bincount(pending, minlength=len(queued))
-    if any(state.fronts["queued"].tolist()):  # at every sample: faster than ndarray.any
-        lengths = state.lines["length"].sum(axis=0)
-        queued += lengths[PER_SERVER:]
-        spare = (state.nodes["backup"] + state.nodes["disabled"] > 0) | (state.nodes["state"] == REMOVED)
-        takers = np.flatnonzero(~spare | spare.all())
-        queued[takers] += (lengths[:PER_SERVER].sum() + np.arange(len(takers))) // len(takers)
-    return queued
+from simulator.systems.load_balancer.actions import PAUSED
+from simulator.systems.load_balancer.layout import IN_SYSTEM, NOWHERE, SHARING, State
 
 
 def can_queue(state: State) -> bool:
@@ -39,7 +20,7 @@ def at_balancers(state: State) -> np.ndarray:
 
 
 def of_levels(levels: np.ndarray, state: State) -> np.ndarray:
-    """at_servers() from samples [i, n] of all requests at each server, queued or in service. Valid only if known_by_levels().
+    """The queue lengths from samples [i, n] of all requests at each server, queued or in service. Valid only if known_by_levels().
 
     A paused server starts no requests, so its idle slots stay idle even if requests are queued.
     """

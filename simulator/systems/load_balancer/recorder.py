@@ -28,6 +28,7 @@ class Recorder:
 
     def __init__(self, cut, keep: bool):
         self._cut, self._keep = cut, keep
+        self.keeps_rows = keep
         self.next_ns = min(cut.sample_ns, cut.duration_ns)
         self.areas = np.zeros((0, 3))
         self.area = self.sojourn = 0.0
@@ -51,21 +52,15 @@ class Recorder:
         self._rows.append(self._thinned(rows) if self._stride > 1 else rows.copy())
         self._thin()
 
-    def sample(self, state, now_ns: int) -> None:
-        """Note how things stand at now_ns, and what happened since the last sample."""
-        self.times.append(now_ns)
-        self._waiting.append(queues.at_servers(state).astype(np.int32)[None])
+    def sample(self, state, now_ns: int, rows: np.ndarray) -> None:
+        """Note how things stand at now_ns; rows: its sample (sample_rows.py) alone."""
+        self.take_rows([now_ns], rows, state)
         if state.cores.shape[1]:
             self.inside.append(queues.at_balancers(state))
         if len(self.times) % TOUCH_EVERY == 0:
             self.touch(state, now_ns)
-        if self._keep:
-            self._keep_rows(sample_rows.read(state)[None])
-            if queues.can_queue(state):
-                self._pending.append(int((state.fronts["queued"] + state.fronts["pending"]).sum()))
-        self.next_ns = now_ns + self._cut.sample_ns
-        if now_ns < self._cut.duration_ns:
-            self.next_ns = min(self.next_ns, self._cut.duration_ns)
+        if now_ns >= self._cut.duration_ns:
+            self.next_ns = now_ns + self._cut.sample_ns
 
     @property
     def before_touch(self) -> int:
@@ -77,15 +72,19 @@ class Recorder:
         assert not self._keep, "others are taken one by one"
         self._take_queues(times, queues.of_levels(levels, state))
 
-    def take_rows(self, times: Sequence[int], rows: np.ndarray) -> None:
+    def take_rows(self, times: Sequence[int], rows: np.ndarray, state) -> None:
         """take_samples() for whole samples (sample_rows.py), also if requests are kept."""
-        self._take_queues(times, rows[:, sample_rows.QUEUED])
+        self._take_queues(times, rows[:, sample_rows.BACKLOG])
+        if self.keeps_rows:
+            self._window.append(rows)
         if self._keep:
-            self._keep_rows(rows)
+            self.totals += rows[:, :sample_rows.FIRST_SERVER].tolist()
+            if queues.can_queue(state):
+                self._pending += rows[:, sample_rows.AT_BALANCERS].tolist()
 
-    def _keep_rows(self, rows: np.ndarray) -> None:
-        self._window.append(rows)
-        self.totals += rows[:, :sample_rows.FIRST_SERVER].tolist()
+    def rows(self, servers: int) -> np.ndarray:
+        """The whole samples of the window, if it `keeps_rows`."""
+        return _widened(self._window, sample_rows.width(servers), np.int64)
 
     def _take_queues(self, times: Sequence[int], queued: np.ndarray) -> None:
         self.times += times
@@ -121,7 +120,7 @@ class Recorder:
 
     def tables(self, state) -> dict:
         """The tables of the window that ends now; the next window begins."""
-        live, rows = _live_rows(state.pool), _widened(self._window, sample_rows.width(len(state.nodes)), np.int64)
+        live, rows = _live_rows(state.pool), self.rows(len(state.nodes))
         samples, (requests, attempts) = self._samples(live, rows), self._requests(live)
         servers = {name: rows[:, columns].astype("u4").reshape(-1) for name, columns in OF_SERVERS.items()}
         found = {"requests": requests, "attempts": attempts, "samples": samples, "servers": servers,

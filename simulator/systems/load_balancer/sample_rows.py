@@ -1,31 +1,21 @@
-"""A sample as a row of integers: five totals, then three numbers for each server.
+"""A sample as a row of integers: the totals, then some numbers for each server. kernel/sampling.py writes them."""
 
-The kernel writes many such rows in one call (`note_sample` in kernel/event_loop.py) while Python has nothing to do in between.
+OPEN, SENT, SUCCEEDED, FAILED, FAILED_AFTER_WARM_UP, AT_BALANCERS, LATE, LATE_IN_SERVICE, FIRST_SERVER = range(9)
+"""The requests in the system, totals since time 0, and the attempts that are queued in a balancer.
+
+LATE: the open requests that have become late since the last sample; LATE_IN_SERVICE: those of them that have been in service for longer
+than their limit. Late requests are counted only if the cell `counts_late` is set.
 """
-
-import numpy as np
-
-from simulator.parts.jit.tables import Ints
-from simulator.systems.load_balancer.layout import COUNTED, OK, TOTAL, State
-
-OPEN, SENT, SUCCEEDED, FAILED, FAILED_AFTER_WARM_UP, FIRST_SERVER = range(6)
-"""The requests in the system, and totals since time 0."""
-SERVER_COLUMNS = 3
-QUEUED, BUSY, IN_FLIGHT = (slice(FIRST_SERVER + column, None, SERVER_COLUMNS) for column in range(SERVER_COLUMNS))
+SERVER_COLUMNS = 6
+QUEUED_AT, BUSY_AT, IN_FLIGHT_AT, BACKLOG_AT, ATTEMPTS_AT, LATE_AT = range(FIRST_SERVER, FIRST_SERVER + SERVER_COLUMNS)
+"""The columns of the first server. Its backlog includes the requests that are queued for it in a balancer. Its attempts are those since
+the warm-up. A late request counts for the server of its first attempt."""
+QUEUED, BUSY, IN_FLIGHT, BACKLOG, ATTEMPTS, LATE_BY_SERVER = (
+    slice(column, None, SERVER_COLUMNS) for column in range(FIRST_SERVER, FIRST_SERVER + SERVER_COLUMNS)
+)
+"""The same columns of all servers."""
 
 
 def width(servers: int) -> int:
     """The length of a row."""
     return FIRST_SERVER + SERVER_COLUMNS * servers
-
-
-def read(state: State) -> Ints:
-    """The sample of this moment."""
-    cells, nodes, outcomes = state.cells, state.nodes, state.outcomes.tolist()
-    sent, row = cells["next_k"].item() + cells["others"].item(), np.empty(width(len(nodes)), np.int64)
-    failures = sum(outcomes[TOTAL][OK + 1 :]), sum(outcomes[COUNTED][OK + 1 :])
-    row[:FIRST_SERVER] = cells["in_system"].item(), sent, outcomes[TOTAL][OK], *failures
-    row[QUEUED] = nodes["queued"]
-    row[BUSY] = nodes["slots"] - nodes["free"]
-    row[IN_FLIGHT] = state.in_flight[0] if len(state.in_flight) == 1 else state.in_flight.sum(axis=0)
-    return row

@@ -112,7 +112,7 @@ class LoadBalancer:
             if self._next_look == stop:
                 self._scale(stop)
             if self.recorder.next_ns == stop:
-                self.recorder.sample(self.state, stop)
+                self.recorder.sample(self.state, stop, bulk_samples.take_now(self))
                 if stop == self.cut.duration_ns and self.grace_ns:
                     self.at_end = over_time(self)
                     graceful_stop.finish_requests(self, self.grace_ns)
@@ -349,10 +349,11 @@ class LoadBalancer:
         self._seen = None  # the address table holds the functions of one kernel
         if code is None:
             self.state = interpretation.mirrored(self.state, self.strategy)
-            self._run, note_condition = interpretation.functions(self.state)
+            self._run, note_condition, self.note_sample = interpretation.functions(self.state)
         else:
             self.state = interpretation.whole(self.state)
             self._run, note_condition = code.entry_points["run"], code.entry_points["note_condition"]
+            self.note_sample = code.entry_points["note_sample"]
             self.measure, self._functions = code.entry_points["measure"], code.methods[self.strategy]
         self._note_condition = note_condition if self.strategy.truthful else None
 

@@ -11,10 +11,10 @@ from simulator.engine.simulation import Plan
 from simulator.judges.backlog import LONG_PER_SLOT, OVERLOADED, OVERLOADED_TOGETHER, backlogs
 from simulator.judges.idle_members import find_idle_members
 from simulator.judges.lateness import count_late
-from simulator.systems.load_balancer import sample_rows
+from simulator.systems.load_balancer import bulk_samples
 from simulator.systems.load_balancer.actions import STATES
 from simulator.systems.load_balancer.effects import EffectProbe
-from simulator.systems.load_balancer.judgement import Judged, Requests, departure_ns
+from simulator.systems.load_balancer.judgement import Requests, departure_ns
 from simulator.systems.load_balancer.layout import IN_SYSTEM, NOWHERE
 from simulator.systems.load_balancer.sample_rows import FAILED_AFTER_WARM_UP, OPEN, SUCCEEDED
 
@@ -24,7 +24,9 @@ MAX_SERVERS = 3
 class TimelineProbe:
     """A timeline.Probe. Failures of requests that were sent during the warm-up do not count."""
 
-    def __init__(self, run: Judged, cut: Plan, step_ns: int = 0, scale_downs: Sequence[tuple[int, str, int, int]] = ()) -> None:
+    def __init__(
+        self, run: bulk_samples.Sampled, cut: Plan, step_ns: int = 0, scale_downs: Sequence[tuple[int, str, int, int]] = ()
+    ) -> None:
         """step_ns: a window, if the run does not stop at every sample. scale_downs: the list that its autoscaler keeps."""
         self._run, self._cut, self.step_ns = run, cut, step_ns or cut.sample_ns
         self._servers: list[NDArray[np.int64]] = []  # by window: [sent or ok, server]
@@ -121,7 +123,7 @@ class TimelineProbe:
         run, counts = self._run, [START]
         totals = run.recorder.totals
         if run.now_ns == self._cut.duration_ns:  # a graceful stop finishes requests after the last sample
-            totals = [*totals[:-1], sample_rows.read(run.state).tolist()]
+            totals = [*totals[:-1], bulk_samples.take_now(run)[0].tolist()]
         for at_ns, row in zip(run.recorder.times, totals, strict=True):
             counts.append(Counts(at_ns, counts[-1].at_ns, row[SUCCEEDED], row[FAILED_AFTER_WARM_UP], row[OPEN]))
         return counts

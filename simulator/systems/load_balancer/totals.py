@@ -50,8 +50,8 @@ class ScriptedRun:
     """
 
     def __init__(self, config: Config, seed: int, order: Order) -> None:
-        self.sample_ns = -(-order.duration_ns // order.samples)
-        plan = Plan(order.duration_ns, order.duration_ns, self.sample_ns)
+        sample_ns = -(-order.duration_ns // order.samples)
+        plan = Plan(order.duration_ns, order.duration_ns, sample_ns)
         self.run = LoadBalancer(config, seed, plan, order.inputs, {"warm_up_ns": order.warm_ns}, False)
         self.run.cells["late"] = self.run.state.kinds["late"] = order.late_ns
         self.run.state.kinds["late"][: len(order.class_late_ns)] = order.class_late_ns
@@ -59,12 +59,15 @@ class ScriptedRun:
         self._order, self._waiting = order, deque(order.actions)
         self._grace_ns, self.run.grace_ns = self.run.grace_ns, 0  # the stability is judged before the graceful stop
 
-    def advance(self, until_ns: int) -> None:
-        """Actions at `until_ns` itself are left for the next call."""
-        while self._waiting and self._waiting[0].at_ns < until_ns:
-            self._try_action(self._waiting.popleft())
-        self.run.advance(until_ns)
-        self._order.beat()
+    def advance_to_end(self) -> None:
+        """The kernel is interrupted only for the actions, and to show that the run is alive."""
+        run = self.run
+        for until_ns in _list_beats(self._order.duration_ns, run.expected):
+            while self._waiting and self._waiting[0].at_ns < until_ns:
+                self._try_action(self._waiting.popleft())
+            run.advance(until_ns)
+            self._order.beat()
+        run.recorder.touch(run.state, run.now_ns)
 
     def finish(self) -> Totals:
         """At the end of the duration. It lets the open requests finish, if the options say so."""
@@ -97,11 +100,9 @@ class ScriptedRun:
 
 
 def count_totals(config: Config, seed: int, order: Order) -> Totals:
-    """Run `order`. The kernel is interrupted only for the actions, and to show that the run is alive."""
+    """Run `order`."""
     script = ScriptedRun(config, seed, order)
-    for until_ns in _list_beats(order.duration_ns, script.run.expected):
-        script.advance(until_ns)
-    script.run.recorder.touch(script.run.state, script.run.now_ns)
+    script.advance_to_end()
     totals = script.finish()
     release(script.run.state)
     return totals

@@ -8,7 +8,8 @@ from simulator.importers.logs.replay import scenario as replay
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
 from simulator.scenarios.recordings.recording import Recording
-from simulator.systems.load_balancer import bulk_samples, queues
+from simulator.systems.load_balancer import queues, sample_rows
+from simulator.systems.load_balancer.recorder import Recorder
 from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.quick import outcome
 from tests.systems.truth import config, scenario
@@ -44,9 +45,14 @@ def test_long_requests_without_queueing_are_served(tried):
 
 
 def test_counting_in_service_as_queued_is_caught(monkeypatch):
-    monkeypatch.setattr(bulk_samples, "take_before", lambda _run, _end_ns: None)  # the kernel would not use the planted bug
+    take_rows = Recorder.take_rows
+
+    def take_with_busy(recorder, times, rows, state):
+        rows[:, sample_rows.BACKLOG] += rows[:, sample_rows.BUSY]
+        take_rows(recorder, times, rows, state)
+
     monkeypatch.setattr(queues, "of_levels", lambda levels, state: levels)
-    monkeypatch.setattr(queues, "at_servers", lambda state: state.nodes["queued"] + state.nodes["slots"] - state.nodes["free"])
+    monkeypatch.setattr(Recorder, "take_rows", take_with_busy)
     assert any(not outcome(scenario(LONG, 60), seed)["stable"] for seed in range(1, 4))
 
 

@@ -7,7 +7,7 @@ from simulator.parts.jit.interface import FLOAT_VECTOR, INT, INT_MATRIX, INT_VEC
 from simulator.systems.load_balancer import measurement
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, recorded_keys
-from simulator.systems.load_balancer.kernel import event_loop, initial_state, lean, server_truth, strategy_calls
+from simulator.systems.load_balancer.kernel import event_loop, initial_state, lean, sampling, server_truth, strategy_calls
 from simulator.systems.load_balancer.layout import State
 
 
@@ -23,6 +23,7 @@ KERNEL = KernelDefinition(
     entry_points={
         "run": EntryPoint(event_loop.run, (INT_VECTOR, INT_MATRIX, INT_VECTOR, INT), has_result=True),
         "note_condition": EntryPoint(server_truth.note_condition, (INT, INT, INT)),
+        "note_sample": EntryPoint(sampling.note_sample, (INT_VECTOR,)),
         "measure": EntryPoint(measurement.measure, (INT, INT, FLOAT_VECTOR, INT_MATRIX, INT_VECTOR)),
     },
     methods={"pick": Method(5, has_result=True), "observe": Method(5), "served": Method(5)},

@@ -12,7 +12,7 @@ from simulator.parts.jit.interpretation import Program
 from simulator.parts.jit.object_view import Mirrored, buffer, only_indexes, view
 from simulator.parts.jit.object_view import mirrored as _mirrored
 from simulator.parts.load import buckets, histogram
-from simulator.systems.load_balancer.kernel import event_loop, server_truth
+from simulator.systems.load_balancer.kernel import event_loop, sampling, server_truth
 from simulator.systems.load_balancer.layout import RULES, State
 
 HELD = ("cells", "nodes", "fronts")
@@ -24,21 +24,24 @@ Rules = tuple[int, ...]
 Integers = NDArray[np.int64]
 InterpretedRun = Callable[[object, memoryview, object, memoryview, int], int]
 InterpretedNote = Callable[[object, int, int, int], None]
+InterpretedSample = Callable[[object, memoryview], None]
 Run = Callable[[Mirrored, Integers, Integers, Integers, int], int]
 NoteCondition = Callable[[Mirrored, int, int, int], None]
+NoteSample = Callable[[Mirrored, Integers], None]
 
 
 @lru_cache(CACHED_PROGRAMS)
-def program(rules: Rules) -> tuple[InterpretedRun, InterpretedNote]:
-    """event_loop.run and server_truth.note_condition, specialised for these rules."""
+def program(rules: Rules) -> tuple[InterpretedRun, InterpretedNote, InterpretedSample]:
+    """event_loop.run, server_truth.note_condition and sampling.note_sample, specialised for these rules."""
     specialised = Program(dict(zip(CONSTANT_RULES, rules, strict=True)), {buckets.bucket_of.py_func: histogram.bucket_of})
-    return specialised.translated(event_loop.run), specialised.translated(server_truth.note_condition.py_func)
+    translate = specialised.translated
+    return translate(event_loop.run), translate(server_truth.note_condition.py_func), translate(sampling.note_sample.py_func)
 
 
-def functions(state: State) -> tuple[Run, NoteCondition]:
-    """The interpreted kernel.run and server_truth.note_condition for Mirrored states with the rules of `state`."""
+def functions(state: State) -> tuple[Run, NoteCondition, NoteSample]:
+    """The functions of `program` for Mirrored states with the rules of `state`."""
     rules = state.rules[0]
-    run_loop, note = program(tuple(int(rules[name]) for name in CONSTANT_RULES))
+    run_loop, note, sample = program(tuple(int(rules[name]) for name in CONSTANT_RULES))
 
     def run(state: Mirrored, stops: Integers, levels: Integers, victims: Integers, wake: int) -> int:
         status = run_loop(state.mirror.before_call(state), buffer(stops), view(levels), buffer(victims), wake)
@@ -49,7 +52,11 @@ def functions(state: State) -> tuple[Run, NoteCondition]:
         note(state.mirror.before_call(state), server, now_ns, what)
         state.mirror.after_call()
 
-    return run, note_condition
+    def note_sample(state: Mirrored, row: Integers) -> None:
+        sample(state.mirror.before_call(state), buffer(row))
+        state.mirror.after_call()
+
+    return run, note_condition, note_sample
 
 
 def mirrored(state: State, strategy: Strategy) -> Mirrored:

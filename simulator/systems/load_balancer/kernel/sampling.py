@@ -2,17 +2,37 @@
 
 from collections.abc import MutableSequence
 
+from simulator.systems.load_balancer.actions import REMOVED
+from simulator.systems.load_balancer.kernel.proxy_state import PER_SERVER
 from simulator.systems.load_balancer.kernel.scheduling import plain
-from simulator.systems.load_balancer.kernel.state_types import Cells, Kernel
-from simulator.systems.load_balancer.layout import COUNTED, OK, TOTAL
-from simulator.systems.load_balancer.sample_rows import FAILED, FAILED_AFTER_WARM_UP, FIRST_SERVER, OPEN, SENT, SERVER_COLUMNS, SUCCEEDED
+from simulator.systems.load_balancer.kernel.state_types import Cells, Kernel, Node
+from simulator.systems.load_balancer.layout import COUNTED, IN_SYSTEM, NOWHERE, OK, PENDING, TOTAL
+from simulator.systems.load_balancer.sample_rows import (
+    AT_BALANCERS,
+    ATTEMPTS_AT,
+    BACKLOG_AT,
+    BUSY_AT,
+    FAILED,
+    FAILED_AFTER_WARM_UP,
+    IN_FLIGHT_AT,
+    LATE,
+    LATE_AT,
+    LATE_IN_SERVICE,
+    OPEN,
+    QUEUED_AT,
+    SENT,
+    SERVER_COLUMNS,
+    SUCCEEDED,
+)
+
+Sample = MutableSequence[int]
 
 
 @plain
-def note_levels(s: Kernel, c: Cells, level: MutableSequence[int]) -> None:
+def note_levels(s: Kernel, c: Cells, level: Sample) -> None:
     """How many requests are in the system and at each server."""
     if len(level) > 1 + len(s.nodes):
-        note_sample(s, c, level)
+        note_sample(s, level)
         return
     level[0] = c.in_system
     for i in range(len(s.nodes)):
@@ -21,8 +41,9 @@ def note_levels(s: Kernel, c: Cells, level: MutableSequence[int]) -> None:
 
 
 @plain
-def note_sample(s: Kernel, c: Cells, row: MutableSequence[int]) -> None:
-    """Fill a row of zeros like sample_rows.read."""
+def note_sample(s: Kernel, row: Sample) -> None:
+    """Fill a row of zeros as sample_rows.py describes it. It is also an entry point of the kernel."""
+    c = s.cells[0]
     row[OPEN] = c.in_system
     row[SENT] = c.next_k + c.others
     row[SUCCEEDED] = s.outcomes[TOTAL, OK]
@@ -30,8 +51,74 @@ def note_sample(s: Kernel, c: Cells, row: MutableSequence[int]) -> None:
         row[FAILED] += s.outcomes[TOTAL, outcome]
         row[FAILED_AFTER_WARM_UP] += s.outcomes[COUNTED, outcome]
     for i in range(len(s.nodes)):
-        node, first = s.nodes[i], FIRST_SERVER + SERVER_COLUMNS * i
-        row[first] = node.queued
-        row[first + 1] = node.slots - node.free
+        node, offset = s.nodes[i], SERVER_COLUMNS * i
+        row[QUEUED_AT + offset] = node.queued
+        row[BUSY_AT + offset] = node.slots - node.free
+        row[BACKLOG_AT + offset] = node.queued
+        row[ATTEMPTS_AT + offset] = node.sent
         for b in range(s.in_flight.shape[0]):
-            row[first + 2] += s.in_flight[b, i]
+            row[IN_FLIGHT_AT + offset] += s.in_flight[b, i]
+    add_balancer_queues(s, row)
+    if c.counts_late:
+        count_late(s, c, row)
+
+
+@plain
+def add_balancer_queues(s: Kernel, row: Sample) -> None:
+    """Add the attempts that are queued in a balancer to the backlogs of their servers."""
+    pending = queued = 0
+    for b in range(len(s.fronts)):
+        pending += s.fronts[b].pending
+        queued += s.fronts[b].queued
+    row[AT_BALANCERS] = pending + queued
+    if s.rules[0].pooled and pending > 0:
+        for r in range(len(s.pool)):
+            if s.pool[r].stage == PENDING:
+                row[BACKLOG_AT + SERVER_COLUMNS * s.pool[r].server] += 1
+    if queued == 0:
+        return
+    shared = 0
+    for b in range(len(s.fronts)):
+        for line in range(PER_SERVER):
+            shared += s.lines[b, line].length
+        for i in range(len(s.nodes)):
+            row[BACKLOG_AT + SERVER_COLUMNS * i] += s.lines[b, PER_SERVER + i].length
+    divide_backlog(s, row, shared)
+
+
+@plain
+def divide_backlog(s: Kernel, row: Sample, shared: int) -> None:
+    """Attempts that any server may take are divided evenly among the primary servers, or among all if there is none."""
+    primaries = 0
+    for i in range(len(s.nodes)):
+        if is_primary(s.nodes[i]):
+            primaries += 1
+    takers = primaries if primaries > 0 else len(s.nodes)
+    place = 0
+    for i in range(len(s.nodes)):
+        if primaries == 0 or is_primary(s.nodes[i]):
+            row[BACKLOG_AT + SERVER_COLUMNS * i] += (shared + place) // takers
+            place += 1
+
+
+@plain
+def is_primary(node: Node) -> bool:
+    """Whether a server is meant to take requests while all is well."""
+    return node.backup == 0 and node.disabled == 0 and node.state != REMOVED
+
+
+@plain
+def count_late(s: Kernel, c: Cells, row: Sample) -> None:
+    """Count the open requests that were sent after the warm-up and have become late since the last sample."""
+    for r in range(len(s.pool)):
+        request = s.pool[r]
+        if request.stage == NOWHERE or request.attempt != 0 or request.outcome != IN_SYSTEM or request.sent < c.warm:
+            continue
+        limit = s.kinds[request.kind].late if len(s.kinds) > 0 else c.late
+        if c.sampled <= request.sent + limit < c.now:
+            row[LATE] += 1
+            if request.server >= 0:
+                row[LATE_AT + SERVER_COLUMNS * request.server] += 1
+            if 0 <= request.start < c.now - limit:
+                row[LATE_IN_SERVICE] += 1
+    c.sampled = c.now

@@ -38,6 +38,8 @@ class Cells(Protocol):
     dispatching: int
     repeated: int
     late: int
+    counts_late: int
+    sampled: int
     unrepeatable: int
     unrepeatable_harmed: int
     in_system: int
@@ -250,6 +252,7 @@ class Front(Protocol):
     """layout.FRONT."""
 
     epoch: int
+    pending: int
     queued: int
     signalled: int
     entries: int
