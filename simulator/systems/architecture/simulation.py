@@ -37,7 +37,7 @@ from simulator.systems.architecture.results.timeline_probe import TimelineProbe
 from simulator.systems.architecture.results.verdicts import take_account
 from simulator.systems.architecture.tracing.segment_writer import SegmentWriter
 from simulator.systems.architecture.tracing.skipping_writer import SkippingWriter
-from simulator.systems.architecture.translation.growth import with_larger_heap, with_more_tasks, with_more_timeouts
+from simulator.systems.architecture.translation.growth import with_larger_heap, with_more_path_entries, with_more_tasks, with_more_timeouts
 from simulator.systems.architecture.translation.program import Program
 from simulator.systems.architecture.translation.recorded import recorded
 from simulator.systems.architecture.translation.state import new_state, with_eligible
@@ -150,6 +150,8 @@ class Architecture:
                 self.state = with_larger_heap(self.state)
             elif status == Status.TIMEOUTS_FULL:
                 self.state = with_more_timeouts(self.state)
+            elif status == Status.PATHS_FULL:
+                self.state = with_more_path_entries(self.state)
             else:
                 requests = self.state.clients["sent"][self.state.clients["closed_users"] > 0].sum()
                 self._standstill.check(int(self.cells.now), int(requests), int(self.state.links["retries"].sum()))

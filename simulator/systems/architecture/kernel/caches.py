@@ -9,8 +9,9 @@ from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.enums import NodeState, Stage, TimeUse
-from simulator.systems.architecture.kernel.events import add_time, make_ready
+from simulator.systems.architecture.kernel.events import make_ready
 from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.paths import add_time
 from simulator.systems.architecture.kernel.records import Cells
 
 NO_FETCH, NO_WAITERS = 0, -1
@@ -68,7 +69,7 @@ def end_single_flight(s: View, c: Cells, row: int) -> None:
         waiter, latest = latest, earlier
     while waiter >= 0:
         following = s.tasks[waiter].next
-        add_time(s, waiter, task.component, TimeUse.WAITING, c.now - s.tasks[waiter].since)
+        add_time(s, c, s.tasks[waiter], task.component, TimeUse.WAITING, c.now - s.tasks[waiter].since)
         make_ready(s, c, waiter, Stage.RUNNABLE)
         waiter = following
 

@@ -26,8 +26,6 @@ from simulator.systems.architecture.kernel.counters import count_backoff, count_
 from simulator.systems.architecture.kernel.draws import call_draw, callee_request_draw
 from simulator.systems.architecture.kernel.enums import EventKind, NodeState, Outcome, RetryMode, Routing, Stage, TimeUse
 from simulator.systems.architecture.kernel.events import (
-    add_path,
-    add_time,
     allocate_task,
     free_task,
     init_call,
@@ -40,6 +38,7 @@ from simulator.systems.architecture.kernel.events import (
 from simulator.systems.architecture.kernel.instances import discard_lost_call, fail
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.network import transmit
+from simulator.systems.architecture.kernel.paths import add_time, take_over_path
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.redelivery import redeliver
 from simulator.systems.architecture.kernel.samples import callee_sample, calls_in_sample
@@ -231,15 +230,15 @@ def receive_response(s: View, c: Cells, attempt_row: int) -> None:
             if link.max_retry_tokens > 0.0:
                 link.retry_tokens = min(link.max_retry_tokens, link.retry_tokens + link.token_ratio)
             task.found, task.must_refresh = not attempt.cache_miss, attempt.must_refresh
-            add_path(s, row, attempt_row)
-            add_time(s, row, attempt.component, TimeUse.NETWORK, (c.now - attempt.sent) - (attempt.left - attempt.arrived))
+            take_over_path(s, c, task, attempt)
+            add_time(s, c, task, attempt.component, TimeUse.NETWORK, (c.now - attempt.sent) - (attempt.left - attempt.arrived))
             if attempt.version_read >= 0:
                 task.version_read = attempt.version_read
             if attempt.version_written >= 0:
                 task.version_written = attempt.version_written
             finish_repetition(s, c, row)
         else:
-            add_time(s, row, attempt.component, TimeUse.WASTED, c.now - attempt.sent)
+            add_time(s, c, task, attempt.component, TimeUse.WASTED, c.now - attempt.sent)
             handle_failed_attempt(s, c, row, attempt.outcome)
     elif attempt.holds_permit:
         release_permit(s, attempt_row)
@@ -250,7 +249,7 @@ def receive_response(s: View, c: Cells, attempt_row: int) -> None:
 def time_out_attempt(s: View, c: Cells, row: int) -> None:
     """Stop waiting for a response, because the attempt's timeout or the deadline has expired."""
     task = s.tasks[row]
-    add_time(s, row, s.tasks[task.awaited_row].component, TimeUse.WASTED, c.now - task.since)
+    add_time(s, c, task, s.tasks[task.awaited_row].component, TimeUse.WASTED, c.now - task.since)
     count_timeout(s, row)
     if s.tasks[task.awaited_row].holds_permit:
         record_outcome(s, c, task.awaited_row, True)
@@ -330,7 +329,7 @@ def finish_backoff(s: View, c: Cells, row: int) -> None:
     """Retry after a backoff, unless the deadline has expired."""
     task = s.tasks[row]
     op = s.ops[task.pc]
-    add_time(s, row, s.links[op.link].target, TimeUse.WASTED, c.now - task.since)
+    add_time(s, c, task, s.links[op.link].target, TimeUse.WASTED, c.now - task.since)
     count_backoff(s, row)
     task.timer = -1
     if op.route >= 0:

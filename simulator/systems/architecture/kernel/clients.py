@@ -24,6 +24,7 @@ from simulator.systems.architecture.kernel.events import (
     schedule,
 )
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
+from simulator.systems.architecture.kernel.paths import add_to_totals
 from simulator.systems.architecture.kernel.probes import finish_probe
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.samples import deal_sample
@@ -186,11 +187,7 @@ def record_latency(s: View, c: Cells, row: int) -> None:
     """Add a successful request to the latency histogram and to the total critical path."""
     task = s.tasks[row]
     request_type, latency = s.request_types[task.request_type], c.now - task.sent
-    path, explained = s.path[row], 0
-    for column in range(len(s.critical_path)):
-        s.critical_path[column] += path[column]
-        explained += path[column]
-    c.unaccounted += abs(latency - explained)
+    c.unaccounted += abs(latency - add_to_totals(s, task))
     bucket = bucket_of(latency)
     s.histogram[task.request_type, bucket, 0] += 1
     s.histogram[task.request_type, bucket, 1] += latency

@@ -8,8 +8,9 @@ when it is idle. A pool that the database refuses tries again with every call, a
 from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import inline, plain
 from simulator.systems.architecture.kernel.enums import NodeState, RetryMode, Stage, TimeUse
-from simulator.systems.architecture.kernel.events import add_time, free_task, make_ready, set_timer
+from simulator.systems.architecture.kernel.events import free_task, make_ready, set_timer
 from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.paths import add_time
 from simulator.systems.architecture.kernel.records import Cells
 
 
@@ -66,7 +67,7 @@ def leave_connection_queue(s: View, c: Cells, row: int) -> None:
     pool.queued -= 1
     pool.queue_area += c.now
     task.timer = -1
-    add_time(s, row, task.component, TimeUse.WAITING, c.now - task.since)
+    add_time(s, c, task, task.component, TimeUse.WAITING, c.now - task.since)
 
 
 @plain

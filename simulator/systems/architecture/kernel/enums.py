@@ -271,3 +271,4 @@ class Status(KernelEnum):
     HEAP_FULL = 2
     CALL_LOG_FULL = 3
     TIMEOUTS_FULL = 4
+    PATHS_FULL = 5

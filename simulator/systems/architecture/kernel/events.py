@@ -1,11 +1,10 @@
-"""Primitives that all kernel modules use: scheduling events, the ready list, task rows, critical paths and violations."""
-
-import numpy as np
+"""Primitives that all kernel modules use: scheduling events, the ready list, task rows and violations."""
 
 from simulator.parts.jit.inner import inline, plain
 from simulator.parts.jit.priority_queues import heap_push
-from simulator.systems.architecture.kernel.enums import TIME_USES, EventKind, Invariant, Outcome, Stage, TimeUse
+from simulator.systems.architecture.kernel.enums import EventKind, Invariant, Outcome, Stage
 from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.paths import clear_path
 from simulator.systems.architecture.kernel.records import Cells, Task
 
 
@@ -60,7 +59,7 @@ def allocate_task(s: View, c: Cells) -> int:
     c.used_rows = max(c.used_rows, row + 1)
     task.id = c.next_id
     c.next_id += 1
-    clear_path(s, row)
+    clear_path(s, c, task)
     return row
 
 
@@ -104,37 +103,6 @@ def is_orphan(s: View, row: int) -> bool:
     task = s.tasks[row]
     frame = s.tasks[task.frame]
     return frame.id != task.frame_id or frame.outcome != Outcome.OPEN
-
-
-# Critical paths
-
-
-@inline
-def clear_path(s: View, row: int) -> None:
-    """Set a task's critical path to zero."""
-    task, path = s.tasks[row], s.path[row]
-    for column in range(task.path_start, task.path_end):
-        path[np.uint64(column)] = 0
-    task.path_start, task.path_end = len(path), 0
-
-
-@inline
-def add_time(s: View, row: int, component: int, use: TimeUse, ns: int) -> None:
-    """Add time spent at a component to a task's critical path."""
-    task, start = s.tasks[row], component * TIME_USES
-    s.path[np.uint64(row), np.uint64(start + use)] += ns
-    if start < task.path_start or start >= task.path_end:
-        task.path_start, task.path_end = min(task.path_start, start), max(task.path_end, start + TIME_USES)
-
-
-@inline
-def add_path(s: View, row: int, awaited_row: int) -> None:
-    """Add the critical path of an awaited task to that of the task that waited for it."""
-    task, awaited = s.tasks[row], s.tasks[awaited_row]
-    path, awaited_path = s.path[row], s.path[awaited_row]
-    for column in range(awaited.path_start, awaited.path_end):
-        path[np.uint64(column)] += awaited_path[np.uint64(column)]
-    task.path_start, task.path_end = min(task.path_start, awaited.path_start), max(task.path_end, awaited.path_end)
 
 
 # Violations

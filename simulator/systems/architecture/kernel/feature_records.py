@@ -238,6 +238,14 @@ class Timeout(Record):
     below: int = 0  # in the first row of a block: the top row of the block below it in its slot, or the next free block
 
 
+class PathEntry(Record):
+    """Time on the critical path of a task (paths.py)."""
+
+    column: int = 0  # of `critical_path`
+    ns: int = 0
+    next: int = 0  # the next entry of its path, or the next free one
+
+
 class Probe(Record):
     """The latest readiness or liveness probe of an instance (probes.py)."""
 

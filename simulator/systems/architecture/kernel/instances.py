@@ -17,7 +17,6 @@ from simulator.systems.architecture.kernel.counters import count_completion, cou
 from simulator.systems.architecture.kernel.enums import EventKind, Invariant, NodeState, Outcome, Stage, ThreadUse, TimeUse
 from simulator.systems.architecture.kernel.environments import is_at_concurrency_limit, start_function_timeout
 from simulator.systems.architecture.kernel.events import (
-    add_time,
     free_task,
     is_orphan,
     make_ready,
@@ -36,6 +35,7 @@ from simulator.systems.architecture.kernel.instance_load import (
 )
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.network import transmit
+from simulator.systems.architecture.kernel.paths import add_time
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.samples import sample_row
 
@@ -114,7 +114,7 @@ def dispatch_threads(s: View, c: Cells, node_id: int) -> None:
 def begin(s: View, c: Cells, row: int) -> None:
     """Begin the program of an admitted call, or continue that of a call recovered after a crash."""
     call = s.tasks[row]
-    add_time(s, row, call.component, TimeUse.WAITING, c.now - call.since)
+    add_time(s, c, call, call.component, TimeUse.WAITING, c.now - call.since)
     if c.now > call.deadline and call.began < 0:  # a saga that a crash interrupted must finish even after its deadline
         refuse(s, c, row, Outcome.LATE)
         return
@@ -266,7 +266,7 @@ def dispatch_cores(s: View, c: Cells, node_id: int) -> None:
         if orphaned:
             abandon_branch(s, c, row)
             continue
-        add_time(s, row, task.component, TimeUse.WAITING, c.now - task.since)
+        add_time(s, c, task, task.component, TimeUse.WAITING, c.now - task.since)
         if late:
             refuse(s, c, row, Outcome.LATE)
             continue
@@ -309,7 +309,7 @@ def finish_work(s: View, c: Cells, row: int) -> None:
     elif cancelled:
         refuse(s, c, row, Outcome.LATE)
     else:
-        add_time(s, row, task.component, TimeUse.WORK, c.now - task.since)
+        add_time(s, c, task, task.component, TimeUse.WORK, c.now - task.since)
         if task.later_demand > 0.0:
             task.demand = task.later_demand
             queue_for_core(s, c, row)

@@ -10,7 +10,6 @@ import numpy as np
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.jit import object_view
 from simulator.parts.jit.interpretation import Function, Program
-from simulator.parts.jit.tables import Ints
 from simulator.parts.load import buckets, histogram
 from simulator.systems.architecture.kernel import events, loop
 from simulator.systems.architecture.kernel.layout import RunKernel, State
@@ -64,35 +63,13 @@ def _translated_loop() -> RunKernel:
     replaced: dict[Function, Function] = {
         buckets.bucket_of.py_func: histogram.bucket_of,
         events.copy_task.py_func: _copy_task,
-        events.clear_path.py_func: _clear_path,
-        events.add_path.py_func: _add_path,
     }
     return Program({}, replaced).translated(loop.run)
 
 
-# Faster equivalents of functions in events.py
-
-
-class _PathRow(Protocol):
-    obj: Ints  # the NumPy array behind the row's buffer
-
-
 class _ObjectView(Protocol):
     tasks: object_view.Records
-    path: Sequence[_PathRow]
 
 
 def _copy_task(s: _ObjectView, row: int, into: int) -> None:
     s.tasks[into] = _TASK_CODEC.to_object(_TASK_CODEC.to_values(s.tasks[row]))
-
-
-def _clear_path(s: _ObjectView, row: int) -> None:
-    task, path = cast(Task, s.tasks[row]), s.path[row].obj
-    path.fill(0)
-    task.path_start, task.path_end = 0, len(path)  # with all columns, `add_time` need not widen the range
-
-
-def _add_path(s: _ObjectView, row: int, awaited_row: int) -> None:
-    task, path = cast(Task, s.tasks[row]), s.path[row].obj
-    path += s.path[awaited_row].obj
-    task.path_start, task.path_end = 0, len(path)

@@ -14,6 +14,7 @@ from simulator.systems.architecture.kernel.feature_records import (
     CoreSlot,
     Environment,
     Function,
+    PathEntry,
     Pool,
     Probe,
     RateLimiter,
@@ -95,7 +96,8 @@ class State(NamedTuple):
     heap: Table[Event]
     wheel: Ints  # [WHEEL_SLOTS]: the top row of each slot in `timeouts`
     timeouts: Table[Timeout]
-    path: Ints  # [task, component * TIME_USES + TimeUse]: the critical path of each task so far
+    path_entries: Table[PathEntry]
+    path_sums: Ints  # like `critical_path`; zero except while the entries of a path are merged
 
     # The diagram
     ops: Table[Op]  # the programs of all endpoints

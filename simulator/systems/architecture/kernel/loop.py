@@ -13,12 +13,13 @@ from simulator.systems.architecture.kernel.connection_pools import fill_pools
 from simulator.systems.architecture.kernel.databases import apply_replicated_write
 from simulator.systems.architecture.kernel.enums import Command, EventKind, NodeState, Opcode, Outcome, Stage, Status, TimeUse
 from simulator.systems.architecture.kernel.environments import handle_keep_alive_expiry, handle_prewarm, provision
-from simulator.systems.architecture.kernel.events import add_time, make_ready
+from simulator.systems.architecture.kernel.events import make_ready
 from simulator.systems.architecture.kernel.faults import adopt, crash, pause, recover, slow
 from simulator.systems.architecture.kernel.function_timeouts import handle_function_timeout
 from simulator.systems.architecture.kernel.instances import arrive, begin, finish_work, refuse, throttle_function_call
 from simulator.systems.architecture.kernel.layout import EVENTS_PER_STEP, TASKS_PER_STEP, TIMEOUT_BLOCK, View
 from simulator.systems.architecture.kernel.operations import execute
+from simulator.systems.architecture.kernel.paths import add_time
 from simulator.systems.architecture.kernel.probes import send_probe
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.timeouts import open_slot
@@ -37,6 +38,8 @@ def run(s: View, until: int, command: int, target: int, factor: float) -> int:
             return Status.HEAP_FULL
         if c.last_timeouts + (new_tasks + 1) * TIMEOUT_BLOCK > len(s.timeouts):
             return Status.TIMEOUTS_FULL
+        if c.free_entries < TASKS_PER_STEP + 2 * live_tasks:
+            return Status.PATHS_FULL
         if c.logs_calls and c.logged_calls + TASKS_PER_STEP + live_tasks > len(s.call_log):
             return Status.CALL_LOG_FULL
         if c.first_ready >= 0:
@@ -171,7 +174,7 @@ def finish_sleep(s: View, c: Cells, row: int) -> None:
         refuse(s, c, row, Outcome.LATE)
     elif polls or code in (Opcode.SLEEP, Opcode.RATE_LIMIT, Opcode.FLUSH, Opcode.CONNECT):
         task.timer = -1
-        add_time(s, row, task.component, TimeUse.WAITING, c.now - task.since)
+        add_time(s, c, task, task.component, TimeUse.WAITING, c.now - task.since)
         if not polls:
             task.pc += 1
         make_ready(s, c, row, Stage.RUNNABLE)

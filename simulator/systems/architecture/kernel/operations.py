@@ -13,7 +13,6 @@ from simulator.systems.architecture.kernel.databases import flush, write
 from simulator.systems.architecture.kernel.draws import derive_draw
 from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Stage
 from simulator.systems.architecture.kernel.events import (
-    add_path,
     allocate_task,
     copy_task,
     free_task,
@@ -27,6 +26,7 @@ from simulator.systems.architecture.kernel.gateways import connect, execute_gate
 from simulator.systems.architecture.kernel.injected_errors import inject_error
 from simulator.systems.architecture.kernel.instances import draw_duration, fail, request_core, respond, set_cancellable_timer
 from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.paths import take_over_path
 from simulator.systems.architecture.kernel.rate_limits import apply_rate_limit
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.side_effects import apply_effect, audit, begin_saga, end_saga, undo_effect
@@ -146,7 +146,7 @@ def fork(s: View, c: Cells, row: int) -> None:
         copy_task(s, row, branch_row)
         branch = s.tasks[branch_row]  # after copy_task, which replaces the object in interpreted code
         branch.id = branch_id
-        branch.path_start, branch.path_end = s.path.shape[1], 0
+        branch.path_length = 0
         branch.parent, branch.parent_id = row, task.id
         branch.pc = s.branches[op.operand + index]
         branch.repetition = branch.attempts = branch.open_branches = 0
@@ -169,7 +169,7 @@ def join(s: View, c: Cells, row: int) -> None:
     if branch.version_written >= 0:
         parent.version_written = branch.version_written
     if parent.open_branches == 0:
-        add_path(s, branch.parent, row)
+        take_over_path(s, c, parent, branch)
         parent.pc += 1
         parent.event = branch.event
         make_ready(s, c, branch.parent, Stage.RUNNABLE)

@@ -7,11 +7,12 @@ not counted. Above `delay_above`, a call is delayed until the excess has drained
 from simulator.engine.clock import MS, S
 from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.connections import address_of
-from simulator.systems.architecture.kernel.enums import TIME_USES, Invariant, Outcome, Stage, TimeUse
+from simulator.systems.architecture.kernel.enums import Invariant, Outcome, Stage, TimeUse
 from simulator.systems.architecture.kernel.events import make_ready, report_violation, set_timer
 from simulator.systems.architecture.kernel.feature_records import Bucket, RateLimiter
 from simulator.systems.architecture.kernel.instances import refuse
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
+from simulator.systems.architecture.kernel.paths import sum_time
 from simulator.systems.architecture.kernel.records import Cells
 
 
@@ -42,7 +43,7 @@ def apply_rate_limit(s: View, c: Cells, row: int) -> None:
             if excess > limiter.burst:
                 report_violation(s, c, Invariant.FAIR_RATE_LIMIT, row, limiter_id)
     if excess > limiter.burst:
-        if s.path[row, task.component * TIME_USES + TimeUse.WORK] > 0:
+        if sum_time(s, task, task.component, TimeUse.WORK) > 0:
             report_violation(s, c, Invariant.CHEAP_REFUSALS, row, limiter_id)
         refuse(s, c, row, Outcome.LIMITED)
         return

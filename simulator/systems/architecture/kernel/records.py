@@ -33,6 +33,8 @@ class Cells(Record):
     free_row: int = 0  # head of the list of free task rows
     free_rows: int = 0  # its length
     used_rows: int = 0  # no row from this one on has ever been used
+    free_entry: int = 0  # head of the list of free rows of `path_entries`
+    free_entries: int = 0  # its length
     logs_calls: bool = False  # finished calls are written to `call_log`
     logged_calls: int = 0  # rows of `call_log` that have not been collected
     window_start: int = 0  # of the segment that they belong to
@@ -105,8 +107,9 @@ class Task(Record):
     demand: float = 0.0  # its current work, at normal speed
     later_demand: float = 0.0  # the part of that which is left after the current time slice
     open_branches: int = 0  # branches that have not joined
-    path_start: int = 0  # its row of `path` is zero before this column
-    path_end: int = 0  # and from this one on
+    path_length: int = 0  # entries of its critical path (paths.py)
+    path_first: int = 0  # the first of them, if it has any
+    path_last: int = 0
 
     # The call that it is making
     attempts: int = 0  # made so far

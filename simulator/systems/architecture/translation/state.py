@@ -15,7 +15,7 @@ from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES, NodeState, Phase
-from simulator.systems.architecture.kernel.feature_records import Bucket, Connection, CoreSlot, SideEffect, Timeout, Violation
+from simulator.systems.architecture.kernel.feature_records import Bucket, Connection, CoreSlot, PathEntry, SideEffect, Timeout, Violation
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, WHEEL_SLOTS, ExtractColumn, LogColumn, State, nodes_of
 from simulator.systems.architecture.kernel.records import (
     Cells,
@@ -26,6 +26,7 @@ from simulator.systems.architecture.kernel.records import (
     Node,
     Op,
     RequestType,
+    Task,
 )
 from simulator.systems.architecture.options import diagram
 from simulator.systems.architecture.options.diagram import Clients, Drawn, instance_count
@@ -36,7 +37,7 @@ from simulator.systems.architecture.translation.connection_pools import connecti
 from simulator.systems.architecture.translation.endpoints import endpoint_table
 from simulator.systems.architecture.translation.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
 from simulator.systems.architecture.translation.gateways import rate_limiter_table, tracks_connections
-from simulator.systems.architecture.translation.growth import free_tasks
+from simulator.systems.architecture.translation.growth import free_rows
 from simulator.systems.architecture.translation.probes import probe_table
 from simulator.systems.architecture.translation.program import AUDIT, Program
 from simulator.systems.architecture.translation.sample_tables import decks
@@ -60,11 +61,12 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     caches, cache_entries = cache_arrays(config, seed, keys)
     state = State(
         cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
-        tasks=free_tasks(0, INITIAL_TASKS),
+        tasks=free_rows(Task, 0, INITIAL_TASKS),
         heap=new_table(Event, 2 * INITIAL_TASKS + sum(_closed_users(client) for client in config.clients)),
         wheel=np.zeros(WHEEL_SLOTS, np.int64),
         timeouts=new_table(Timeout, 2 * INITIAL_TASKS),
-        path=np.zeros((INITIAL_TASKS, len(components) * TIME_USES), np.int64),
+        path_entries=free_rows(PathEntry, 0, INITIAL_TASKS),
+        path_sums=np.zeros(len(components) * TIME_USES, np.int64),
         ops=table_of(Op, program.ops),
         demands=np.array(program.demands),
         samples=np.array([*program.samples, 0.0]),
@@ -128,6 +130,7 @@ def with_eligible(state: State, program: Program, component_id: int, nodes: Sequ
 def _cells(config: Config, warm_ns: int, logs_calls: bool, network_altered: bool) -> Cells:
     return Cells(
         free_rows=INITIAL_TASKS,
+        free_entries=INITIAL_TASKS,
         logs_calls=logs_calls,
         warm_up_end=warm_ns,
         users=sum(client.people for client in config.clients),
