@@ -94,6 +94,10 @@ class Trace:
         """Have `see(rows)` called with every block of `table` to come; the rows will be overwritten afterwards."""
         self._watchers[table] = see
 
+    def needs_rows(self, table: str) -> bool:
+        """Whether `block` must get all rows of `table`. Otherwise their checksums are enough."""
+        return self.older is not None or table in self._watchers
+
     def take(self) -> dict[str, list[dict]]:
         """The rows added by `row` since the last take, by table."""
         self._settle()

@@ -4,15 +4,29 @@ from itertools import combinations
 
 import numpy as np
 
+from simulator.engine.chance import bits
 from simulator.engine.trace import Trace
 from simulator.systems.architecture.kernel.layout import LogColumn
-from simulator.systems.architecture.tracing.call_checksums import FACTORS, checksums
+from tests.systems.architecture.diagrams import ROUGH, built, go, shop
+from tests.systems.architecture.observed import watch_calls
 
 ROW = np.arange(-2, len(LogColumn) - 2, dtype=np.int64) * 10**12
+FACTORS = np.array([bits(0, column) | 1 for column in range(len(LogColumn))], np.uint64)
 
 
-def test_a_checksum_is_the_sum_of_products_modulo_2_to_the_64():
-    assert checksums(ROW[None]).tolist() == [sum(map(int.__mul__, ROW.tolist(), FACTORS.tolist())) % 2**64]
+def checksums(calls):
+    """The reference implementation."""
+    return calls.view(np.uint64) @ FACTORS
+
+
+def test_the_kernel_hashes_the_sum_of_products_of_every_row():
+    run, reference = built(shop() | {"nemesis": ROUGH}), Trace({})
+    blocks = watch_calls(run)
+    go(run, 20).recording.drain()
+    calls = np.concatenate(blocks)
+    reference.block("calls", calls, len(calls), checksums(calls))
+    assert len(calls) > 1000
+    assert run.trace._hashes["calls"].digest() == reference._hashes["calls"].digest()
 
 
 def test_every_flipped_bit_and_every_swap_of_columns_changes_it():

@@ -6,7 +6,8 @@ import pytest
 from simulator.engine.clock import S
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from simulator.systems.architecture.tracing.sliding_window import SlidingWindow
+from simulator.systems.architecture.kernel.layout import LATENCY_BITS, LONGEST_LATENCY
+from simulator.systems.architecture.tracing.sliding_p99 import SlidingP99
 from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, service
 from tests.systems.architecture.figure_recount import Recount, builtin, p99_ms
 
@@ -45,15 +46,15 @@ def test_figures_match_a_recount_of_the_calls(key, seconds):
 @pytest.mark.proof
 @pytest.mark.parametrize("length", [3, 20, 45, 400])
 def test_sliding_p99_equals_that_of_each_window_sorted(length):
-    random, window, seen = np.random.default_rng(length), SlidingWindow(length, 3), []
+    random, window, seen = np.random.default_rng(length), SlidingP99(3), []
     for first in range(0, 200, 20):
         samples = np.sort(random.integers(1, 21, random.choice([0, 30, 3000])))
         groups, latencies = random.choice(3, len(samples), p=[0.9, 0.1, 0]), random.integers(0, 50 + 40 * (first % 70), len(samples))
         seen += zip((first + samples).tolist(), groups.tolist(), latencies.tolist(), strict=True)
         times = np.arange(first, first + 21)
         inside = [[[ns for at, own, ns in seen if own == group and until - length < at <= until] for group in range(3)] for until in times]
-        window.advance(times, {"none": np.zeros((21, 1))})
-        found = window.p99(samples, groups, latencies, np.array([[len(values) for values in row] for row in inside], float))
+        keys, ends = groups << LATENCY_BITS | LONGEST_LATENCY - latencies, np.searchsorted([at for at, *_rest in seen], times, "right")
+        found = window.advance(keys, ends, np.array([[len(values) for values in row] for row in inside]))
         np.testing.assert_allclose(found / 1e6, np.array([[p99_ms(values) for values in row] for row in inside], float))
 
 

@@ -21,7 +21,7 @@ Files
 -----
     data          enums.py, records.py, feature_records.py, layout.py (all arrays)
     core          loop.py, operations.py, events.py, clients.py, calls.py, instances.py, network.py, draws.py, faults.py, timeouts.py
-    statistics    counters.py, call_log.py, paths.py
+    statistics    counters.py, call_log.py, call_checksums.py, paths.py
     empirical     samples.py
     health        injected_errors.py, probes.py, slow_start.py
     balancing     connections.py, strategy_calls.py, instance_load.py, branching.py (routes), breakers.py, connection_pools.py

@@ -1,12 +1,13 @@
 """Logs finished calls, and counts them for the live figures while their tasks are still in the CPU's cache.
 
-Python hashes the whole log, but otherwise reads only `log_extract` and the rows of the few requests that a segment shows.
+Of every call Python needs only a checksum and the latency. Whole rows are written for the few requests that a segment may show.
 """
 
 from simulator.parts.jit.inner import inline, plain
+from simulator.systems.architecture.kernel.call_checksums import compute_checksum
 from simulator.systems.architecture.kernel.connections import client_of
 from simulator.systems.architecture.kernel.enums import Outcome
-from simulator.systems.architecture.kernel.layout import ExtractColumn, LogColumn, View
+from simulator.systems.architecture.kernel.layout import LATENCY_BITS, LONGEST_LATENCY, ExtractColumn, LogColumn, View
 from simulator.systems.architecture.kernel.records import Cells, Client, Task
 
 
@@ -15,16 +16,19 @@ def log_call(s: View, c: Cells, row: int) -> None:
     """Append a finished call to the call log, if the run keeps one."""
     if not c.logs_calls:
         return
-    at, task, client = c.logged_calls, s.tasks[row], client_of(s, row)
+    task, client = s.tasks[row], client_of(s, row)
+    s.call_checksums[c.logged_calls] = compute_checksum(task)
     c.logged_calls += 1
-    write_row(s, at, task)
-    is_request, is_ok = task.link < 0 and task.request_type >= 0, task.outcome == Outcome.OK
+    sample_call(s, c, task)
+    is_request = task.link < 0 and task.request_type >= 0
     has_run = (task.link >= 0 or is_request) and task.arrived >= 0 and task.left >= 0
-    s.log_extract[ExtractColumn.COMPONENT, at] = task.component
-    s.log_extract[ExtractColumn.SERVED_NS, at] = task.left - task.arrived if has_run and is_ok and not client.hostile else -1
-    s.log_extract[ExtractColumn.REQUEST_NS, at] = task.done - task.sent if is_request and is_ok else -1
-    s.log_extract[ExtractColumn.INDEX_AT_CLIENT, at] = task.request if len(s.clients) == 1 else task.request // len(s.clients)
-    s.log_extract[ExtractColumn.MESSAGES, at] = messages_in_window(c, task) if task.link >= 0 else -1
+    if is_request and task.outcome == Outcome.OK:
+        s.request_latencies[c.logged_requests] = task.done - task.sent
+        c.logged_requests += 1
+    if has_run and task.outcome == Outcome.OK and not client.hostile:
+        log_latency(s, c, task.component, task.left - task.arrived)
+        if is_request:
+            log_latency(s, c, len(s.components), task.left - task.arrived)
     if task.link >= 0:
         count_at_link(s, task, client)
     elif is_request and 0 <= client.timeout <= task.done - task.sent:
@@ -34,6 +38,28 @@ def log_call(s: View, c: Cells, row: int) -> None:
 
 
 @inline
+def sample_call(s: View, c: Cells, task: Task) -> None:
+    """Write a call's row if its request is among those that ../tracing/call_sampler.py still keeps, and else only count it."""
+    index = task.request if len(s.clients) == 1 else task.request // len(s.clients)
+    messages = messages_in_window(c, task) if task.link >= 0 else -1
+    if index & (c.stride - 1) == 0:
+        write_row(s, c.logged_rows, task)
+        s.log_extract[ExtractColumn.INDEX_AT_CLIENT, c.logged_rows] = index
+        s.log_extract[ExtractColumn.MESSAGES, c.logged_rows] = messages
+        c.logged_rows += 1
+    elif messages >= 0:
+        c.skipped_messages += messages
+        c.last_skipped_index = max(c.last_skipped_index, index)
+
+
+@inline
+def log_latency(s: View, c: Cells, group: int, ns: int) -> None:
+    """Append the sort key of a latency. group: a component, or one more for the requests of all users."""
+    s.latency_keys[c.logged_latencies] = (group << LATENCY_BITS) | (LONGEST_LATENCY - min(ns, LONGEST_LATENCY))
+    c.logged_latencies += 1
+
+
+@plain
 def write_row(s: View, at: int, task: Task) -> None:
     """Copy a task into a row of the log."""
     entry = s.call_log[at]

@@ -3,6 +3,9 @@
 from collections.abc import Callable
 from typing import NamedTuple
 
+import numpy as np
+from numpy.typing import NDArray
+
 from simulator.parts.jit.tables import Floats, Grid, Ints, KernelEnum, Table
 from simulator.systems.architecture.kernel.feature_records import (
     Breaker,
@@ -49,6 +52,11 @@ SLOT_BITS, WHEEL_SLOTS = 22, 1 << 14
 """A slot of the timing wheel covers 2^22 ns, about 4 ms, and the wheel 69 s. Later timeouts go to the heap."""
 TIMEOUT_BLOCK = 16
 """Rows of `timeouts` are allocated in blocks of this size, so that a slot is read sequentially. A power of two."""
+LATENCY_BITS = 54
+"""A sort key holds a latency of up to 208 days in this many bits, and its group above them. Keys order a group's longest first."""
+LONGEST_LATENCY = (1 << LATENCY_BITS) - 1
+SAMPLED_ROWS = 2048
+"""After this many rows of the call log, `loop.run` returns so that the sampler can raise the stride."""
 TASKS_PER_STEP, EVENTS_PER_STEP = 20, 40
 """Upper bounds for the task rows and events that one step adds. `loop.run` allows for two exceptions: a write is replicated to every
 instance of its database, and a free core or a crash may end every task."""
@@ -78,13 +86,10 @@ class LogColumn(KernelEnum):
 
 
 class ExtractColumn(KernelEnum):
-    """What Python needs of every logged call. Each is contiguous in `log_extract`, and -1 for a call that it does not apply to."""
+    """What the sampler needs of each row of the call log. Each is contiguous in `log_extract`."""
 
-    COMPONENT = 0
-    SERVED_NS = 1  # a successful call or request of a non-hostile client: from arrival to response
-    REQUEST_NS = 2  # a successful request: its latency
-    INDEX_AT_CLIENT = 3  # of its request among those of its client
-    MESSAGES = 4  # a call over a link: how many of its two messages belong to the current segment
+    INDEX_AT_CLIENT = 0  # of its request among those of its client
+    MESSAGES = 1  # how many of the call's two messages belong to the current segment; -1: it came over no link
 
 
 class State(NamedTuple):
@@ -169,8 +174,11 @@ class State(NamedTuple):
     histogram: Ints  # [request type, bucket, 2]: count and sum of the latencies of the successful ones
     critical_path: Ints  # [component * TIME_USES + TimeUse]: the sum of their paths
     failure_origins: Ints  # [component * OUTCOME_SLOTS + Outcome]: measured failures and dead letters, by where and how they arose
-    call_log: Ints  # [call, LogColumn]: finished calls that have not been collected
-    log_extract: Ints  # [ExtractColumn, call]: of the same calls
+    call_checksums: NDArray[np.uint64]  # of the finished calls that have not been collected
+    call_log: Ints  # [call, LogColumn]: those of them that are sampled
+    log_extract: Ints  # [ExtractColumn, call]: of the same rows
+    latency_keys: Ints  # of those that succeeded for non-hostile clients, from arrival to response: see LATENCY_BITS
+    request_latencies: Ints  # of those that are successful requests
     violations: Table[Violation]
 
 

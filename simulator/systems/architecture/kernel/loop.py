@@ -17,7 +17,7 @@ from simulator.systems.architecture.kernel.events import make_ready
 from simulator.systems.architecture.kernel.faults import adopt, crash, pause, recover, slow
 from simulator.systems.architecture.kernel.function_timeouts import handle_function_timeout
 from simulator.systems.architecture.kernel.instances import arrive, begin, finish_work, refuse, throttle_function_call
-from simulator.systems.architecture.kernel.layout import EVENTS_PER_STEP, TASKS_PER_STEP, TIMEOUT_BLOCK, View
+from simulator.systems.architecture.kernel.layout import EVENTS_PER_STEP, SAMPLED_ROWS, TASKS_PER_STEP, TIMEOUT_BLOCK, View
 from simulator.systems.architecture.kernel.operations import execute
 from simulator.systems.architecture.kernel.paths import add_time
 from simulator.systems.architecture.kernel.probes import send_probe
@@ -40,7 +40,7 @@ def run(s: View, until: int, command: int, target: int, factor: float) -> int:
             return Status.TIMEOUTS_FULL
         if c.free_entries < TASKS_PER_STEP + 2 * live_tasks:
             return Status.PATHS_FULL
-        if c.logs_calls and c.logged_calls + TASKS_PER_STEP + live_tasks > len(s.call_log):
+        if c.logs_calls and (c.logged_calls + TASKS_PER_STEP + live_tasks > len(s.call_checksums) or c.logged_rows >= SAMPLED_ROWS):
             return Status.CALL_LOG_FULL
         if c.first_ready >= 0:
             step_ready_task(s, c)

@@ -35,8 +35,14 @@ class Cells(Record):
     used_rows: int = 0  # no row from this one on has ever been used
     free_entry: int = 0  # head of the list of free rows of `path_entries`
     free_entries: int = 0  # its length
-    logs_calls: bool = False  # finished calls are written to `call_log`
-    logged_calls: int = 0  # rows of `call_log` that have not been collected
+    logs_calls: bool = False  # finished calls are logged (call_log.py)
+    logged_calls: int = 0  # entries of `call_checksums` that have not been collected
+    logged_rows: int = 0  # the same for `call_log`,
+    logged_latencies: int = 0  # for `latency_keys`,
+    logged_requests: int = 0  # and for `request_latencies`
+    stride: int = 1  # a power of two: only every such request of each client gets rows of `call_log`
+    skipped_messages: int = 0  # ExtractColumn.MESSAGES of the logged calls without a row, together
+    last_skipped_index: int = 0  # their highest ExtractColumn.INDEX_AT_CLIENT
     window_start: int = 0  # of the segment that they belong to
     violations: int = 0  # rows of `violations` that have not been collected
     collect_every: int = 0  # if set, `loop.run` pauses at the first multiple of this time after a violation

@@ -12,7 +12,7 @@ NO_CALLS = np.zeros((0, len(LogColumn)), np.int64)
 
 
 class CallSampler:
-    """The calls of one window. The stride can only grow, so most calls are dropped as they come, without being copied.
+    """The calls of one window. The stride can only grow, so the kernel leaves out most calls.
 
     stride: every `stride`th request of each client is kept. seen: messages before sampling.
     """
@@ -36,6 +36,11 @@ class CallSampler:
             self._indexes, self._messages = self._indexes[kept], self._messages[kept]
         rows = self._kept(indexes)
         self._batches.append((calls[rows], indexes[rows]))
+
+    def count_skipped(self, messages: int, last_index: int) -> None:
+        """Count calls that the kernel has left out at the current stride: their messages, and their highest index."""
+        self.seen += messages
+        self._last_index = max(self._last_index, last_index)
 
     def calls(self) -> Ints:
         """The rows that are kept, in the order in which they were added."""

@@ -1,31 +1,18 @@
 """Running totals of finished calls at each sample, by link, component and request type. All calls count, not a sample of them."""
 
-from typing import NamedTuple
-
-import numpy as np
-
-from simulator.parts.jit.tables import Floats, Ints
+from simulator.parts.jit.tables import Floats
 from simulator.systems.architecture.kernel.enums import Outcome
-from simulator.systems.architecture.kernel.layout import ExtractColumn, State
+from simulator.systems.architecture.kernel.layout import State
 
 _OK = Outcome.OK.value
 _OF_LINKS = ("logged", "rejected", "in_time", "attack", "attack_retries")
 _OF_COMPONENTS = ("served", "begun", "timed", "inside_ns", "entry_ns", "all_admitted", "all_late", "all_cpu_ns")
 
 
-class Latencies(NamedTuple):
-    """Successful calls. sample: the first one after it. group: its component, or one more for the requests of all users."""
-
-    sample: Ints
-    group: Ints
-    ns: Ints
-
-
 class KernelTotals:
     """Reads what kernel/call_log.py counts. Unless their name says "attack" or "all", totals are of non-hostile clients only."""
 
     def __init__(self, state: State) -> None:
-        self._all_users = len(state.components)
         self._is_users_type = state.clients["hostile"][state.request_types["client"]] == 0
 
     def totals(self, state: State) -> dict[str, Floats]:
@@ -41,15 +28,3 @@ class KernelTotals:
             "warm_up_outcomes": warm_up.sum(axis=1),
         }
         return {name: total.astype(float) for name, total in totals.items()}
-
-    def latencies(self, extract: Ints, sample: Ints) -> Latencies:
-        """The latencies of the calls in this part of `log_extract`. sample: for each call the first sample after it, from 1 on."""
-        served_ns = extract[ExtractColumn.SERVED_NS.value]
-        is_served = served_ns >= 0
-        requests = (is_served & (extract[ExtractColumn.REQUEST_NS.value] >= 0)).nonzero()[0]  # they also count for all users together
-        calls = slice(None) if is_served.all() else is_served.nonzero()[0]
-        return Latencies(
-            np.concatenate([sample[calls], sample[requests]]),
-            np.concatenate([extract[ExtractColumn.COMPONENT.value][calls], np.full(len(requests), self._all_users)]),
-            np.concatenate([served_ns[calls], served_ns[requests]]),
-        )

@@ -28,10 +28,12 @@ from simulator.systems.architecture.bottlenecks.usage import (
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, OUTCOME_SLOTS, NodeState, Opcode, Outcome, Phase
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.tracing.call_log import ArrayQueue
 from simulator.systems.architecture.tracing.call_totals import KernelTotals
 from simulator.systems.architecture.tracing.pool_figures import PoolFigures
 from simulator.systems.architecture.tracing.sample_buffer import Samples
 from simulator.systems.architecture.tracing.sample_columns import Columns, flattened
+from simulator.systems.architecture.tracing.sliding_p99 import SlidingP99
 from simulator.systems.architecture.tracing.sliding_window import SlidingWindow, window_for
 
 Values = dict[str, Floats | Ints | Bools]
@@ -58,7 +60,8 @@ class LiveFigures:
     def __init__(self, run: Run, duration_ns: int) -> None:
         state, parts = run.state, run.config.parts
         self._run, self._calls = run, KernelTotals(state)
-        self._window = SlidingWindow(window_for(duration_ns), len(parts) + 1)
+        self._window = SlidingWindow(window_for(duration_ns))
+        self._percentile = SlidingP99(len(parts) + 1)
         self._first, self._source = state.components["first_node"].astype(np.intp), state.links["source"].copy()
         kinds = np.array([part.kind for part in parts])
         self._is_database, self._is_client, self._is_function = kinds == "store", kinds == "clients", kinds == "function"
@@ -86,17 +89,17 @@ class LiveFigures:
             "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None,
         }
 
-    def tables(
-        self, samples: Samples, extract: Ints, sample_of_call: Ints, diagnoses: Columns, segments: Sequence[slice]
-    ) -> list[FigureTables]:
+    def tables(self, samples: Samples, latency_keys: ArrayQueue, diagnoses: Columns, segments: Sequence[slice]) -> list[FigureTables]:
         """The tables of some segments of a batch, each given by its range of the new samples.
 
-        extract: `log_extract` of the batch's calls, each with the first sample after it. diagnoses: of Recent.
+        latency_keys: those up to the last sample are taken from it. diagnoses: of Recent.
         """
-        totals, latencies = self._calls.totals(samples.state), self._calls.latencies(extract, sample_of_call)
+        totals = self._calls.totals(samples.state)
         span_ns, recent = self._window.advance(samples.t_ns, totals | self._counters(samples, totals))
         served, failed = recent["type_ok"].sum(axis=1), recent["type_failed"].sum(axis=1)
-        p99_ms = self._window.p99(*latencies, np.column_stack([recent["served"], served])) / MS
+        logged = (totals["served"].sum(axis=1) + totals["type_ok"].sum(axis=1)).astype(np.int64)
+        keys = latency_keys.take(int(logged[-1] - logged[0]))
+        p99_ms = self._percentile.advance(keys, logged, np.column_stack([recent["served"], served]).astype(np.int64)) / MS
         span = np.maximum(span_ns, 1)[:, None]
         counts = self._traffic(samples, totals, recent) | self._levels(samples, recent)
         means = {

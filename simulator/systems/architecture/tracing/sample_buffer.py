@@ -39,7 +39,6 @@ class Samples(NamedTuple):
 
     t_ns: Ints
     state: State
-    logged: Ints  # rows that have been written to the call log since time 0
     queued: Ints  # [sample, node]: Backlog.length
     queued_for_thread: Ints  # [sample, node]
     starting: Ints  # [sample, node]: environments whose cold start a call waits for
@@ -58,26 +57,25 @@ class SampleBuffer:
         self._rows: list[tuple[int | Ints | None, ...]] = []
         self._last_backlog: Backlog | None = None
         self._task_counts: tuple[Ints | None, ...] = ()
-        self.add(from_ns, state, backlog, 0)
+        self.add(from_ns, state, backlog)
 
-    def add(self, t_ns: int, state: State, backlog: Backlog, logged: int) -> None:
+    def add(self, t_ns: int, state: State, backlog: Backlog) -> None:
         """Take a sample. This runs up to 2,000 times a run, so it only copies."""
         self.copies.add(state)
         if backlog is not self._last_backlog:  # the run reuses its backlog until an event or an action changes the tasks
             starting = _starting(state) if len(state.pools) else None
             attack = _attack_traffic(state, self._is_hostile) if self._has_attack else (None, None, None)
             self._last_backlog, self._task_counts = backlog, (starting, *attack)
-        self._rows.append((t_ns, logged, backlog.length, backlog.threads, *self._task_counts))
+        self._rows.append((t_ns, backlog.length, backlog.threads, *self._task_counts))
 
     def take(self, state: State) -> Samples:
         """The samples so far, of which the last also begins the next batch."""
-        t_ns, logged, queued, queued_for_thread, starting, attempts, retries, threads = zip(*self._rows, strict=True)
+        t_ns, queued, queued_for_thread, starting, attempts, retries, threads = zip(*self._rows, strict=True)
         self._rows = self._rows[-1:]
         stacked, nodes, links = self.copies.take(state, keep_last=True), len(state.nodes), len(state.links)
         return Samples(
             t_ns=np.array(t_ns, np.int64),
             state=stacked,
-            logged=np.array(logged, np.int64),
             queued=np.array(queued, np.int64),
             queued_for_thread=np.array(queued_for_thread, np.int64),
             starting=_table(starting, nodes),

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MS
 from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.kernel.enums import NodeState, Outcome
-from simulator.systems.architecture.kernel.layout import ExtractColumn, State
+from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.tracing.recent import Recent
@@ -50,11 +50,10 @@ def count_columns(samples: Samples, messages: Sequence[tuple[int, int, int]]) ->
     }
 
 
-def latency_columns(extract: Ints, sample_of_call: Ints, samples: int) -> Columns:
-    """The mean and the p99 of the requests that succeeded since the previous sample; NaN without any."""
-    rows = (extract[ExtractColumn.REQUEST_NS] >= 0).nonzero()[0]
-    latencies, sample = extract[ExtractColumn.REQUEST_NS][rows], sample_of_call[rows] - 1
-    counts, (mean, p99) = np.bincount(sample, minlength=samples), np.full((2, samples), np.nan)
+def latency_columns(latencies: Ints, counts: Ints) -> Columns:
+    """The mean and the p99 of the requests that succeeded since the previous sample; NaN without any. counts: of them, by sample."""
+    samples = len(counts)
+    sample, (mean, p99) = np.arange(samples).repeat(counts), np.full((2, samples), np.nan)
     known = counts > 0
     mean[known] = np.bincount(sample, latencies, samples)[known] / counts[known]
     bound = latencies.max(initial=0) + 1  # sorting one key is ten times as fast as `lexsort`

@@ -16,7 +16,7 @@ from simulator.systems.architecture.results.backlog import Backlog, current_back
 from simulator.systems.architecture.results.evidence import SAMPLES_PER_OBSERVATION
 from simulator.systems.architecture.results.queues import pending
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.tracing.call_checksums import checksums
+from simulator.systems.architecture.tracing.call_log import ArrayQueue, take_log
 from simulator.systems.architecture.tracing.call_messages import (
     CALL,
     is_in_window,
@@ -38,7 +38,7 @@ from simulator.systems.architecture.tracing.sample_columns import (
 
 MAX_MESSAGES, MAX_REQUESTS = 800, 50
 """In a segment. Beyond the first limit, only every second, fourth, ... request is kept, with all its calls."""
-BATCH_WINDOWS, BATCH_CALLS, BATCH_BYTES = 16, 20_000, 8 << 20
+BATCH_WINDOWS, BATCH_CALLS, BATCH_BYTES = 16, 200_000, 8 << 20
 """A batch of windows is evaluated once it reaches any of these. The bytes are those of its samples."""
 TASK_FIELDS = Task.dtype.names or ()
 LOGGED_FIELDS = np.array([TASK_FIELDS.index(column.name.lower()) for column in LogColumn])
@@ -89,8 +89,8 @@ class SegmentWriter:
         self.at_most: int | None = MAX_MESSAGES  # None: keep every message
         self._from_ns = 0
         self._sampler = CallSampler()
-        self._drained = 0  # rows of the call log so far
-        self._extracts = [run.state.log_extract[:, :0]]  # of the calls that no segment's figures include yet
+        self._latency_keys, self._request_latencies = ArrayQueue(), ArrayQueue()  # that no segment's figures include yet
+        self._batch_calls = 0
         self._message_counts = [(0, 0, 0)]  # sent, delivered and lost, at each sample of the buffer
         self._window_ends = [0]  # the number of samples in the batch, at its start and after each window
         self._wanted: list[_Window] = []
@@ -111,15 +111,17 @@ class SegmentWriter:
 
     def drain(self) -> None:
         """Empty the kernel's call log into the digest and the current window."""
-        state = self._run.state
-        count = int(state.cells["logged_calls"][0])
-        if count:
-            calls, extract = state.call_log[:count], state.log_extract[:, :count].copy()
-            state.cells["logged_calls"] = 0
-            self._run.trace.block("calls", calls, count, checksums(calls))
-            self._sampler.add(calls, extract[ExtractColumn.INDEX_AT_CLIENT], extract[ExtractColumn.MESSAGES], self.at_most)
-            self._extracts.append(extract)
-            self._drained += count
+        state, trace = self._run.state, self._run.trace
+        log = take_log(state)
+        if not len(log.checksums):
+            return
+        trace.block("calls", log.rows, len(log.checksums), log.checksums)
+        self._sampler.count_skipped(log.skipped_messages, log.last_skipped_index)
+        self._sampler.add(log.rows, log.extract[ExtractColumn.INDEX_AT_CLIENT], log.extract[ExtractColumn.MESSAGES], self.at_most)
+        state.cells["stride"] = 1 if trace.needs_rows("calls") else self._sampler.stride
+        self._latency_keys.add(log.latency_keys)
+        self._request_latencies.add(log.request_latencies)
+        self._batch_calls += len(log.checksums)
 
     def sample(self, backlog: Callable[[], Backlog]) -> None:
         """Take the sample at next_ns, if the run writes a trace, and schedule the next."""
@@ -132,7 +134,7 @@ class SegmentWriter:
         state = self._run.state
         cells, (lost, cut) = state.cells, _undelivered(state)
         self._message_counts.append((cells["sent"].item(), cells["delivered"].item(), lost + cut))
-        self._buffer.add(self.next_ns, state, backlog, self._drained + cells["logged_calls"].item())
+        self._buffer.add(self.next_ns, state, backlog)
 
     def open_calls(self) -> Ints:
         """The unfinished calls, as rows of the call log."""
@@ -224,6 +226,7 @@ class SegmentWriter:
         sampler, self._sampler = self._sampler, CallSampler()
         from_ns, self._from_ns = self._from_ns, self._run.now_ns
         self._run.state.cells["window_start"] = self._from_ns
+        self._run.state.cells["stride"] = self._sampler.stride
         self._window_ends.append(len(self._message_counts) - 1)
         if wanted:
             self._add_open_calls(sampler, from_ns)
@@ -233,21 +236,21 @@ class SegmentWriter:
     @property
     def is_batch_full(self) -> bool:
         """Whether a further window would save little time, or take too much memory."""
-        calls = sum(extract.shape[1] for extract in self._extracts)
-        return len(self._window_ends) > BATCH_WINDOWS or calls >= BATCH_CALLS or self._buffer.copies.size_bytes >= BATCH_BYTES
+        is_large = self._batch_calls >= BATCH_CALLS or self._buffer.copies.size_bytes >= BATCH_BYTES
+        return is_large or len(self._window_ends) > BATCH_WINDOWS
 
     def take_batch(self) -> list[dict[str, object]]:
         """The tables of the wanted windows that have ended since the last call."""
         windows, messages = self._wanted, self._message_counts
         self._wanted, self._message_counts, self._window_ends = [], messages[-1:], [0]
+        self._batch_calls = 0
         samples, recent = self._buffer.take(self._run.state), self.recent.take()
-        extract, count = np.concatenate(self._extracts, axis=1), samples.logged[-1] - samples.logged[0]
-        sampled, self._extracts = extract[:, :count], [extract[:, count:]]
-        sample_of_call = np.arange(1, len(samples.t_ns)).repeat(np.diff(samples.logged))
-        figures = self._figures.tables(samples, sampled, sample_of_call, recent, [window.samples for window in windows])
+        figures = self._figures.tables(samples, self._latency_keys, recent, [window.samples for window in windows])
+        successes = np.diff(samples.state.clients["succeeded"].sum(axis=1))
+        request_latencies = self._request_latencies.take(int(successes.sum()))
         if not windows:
             return []
-        latencies = latency_columns(sampled, sample_of_call, len(samples.t_ns) - 1)
+        latencies = latency_columns(request_latencies, successes)
         totals = count_columns(samples, messages) | latencies | gauge_columns(samples, self.recent)
         levels = level_columns(self._run, samples, self._client_nodes) | recent
         levels["utilisation"] = levels["utilisation"].reshape(-1, len(self._run.config.parts))

@@ -5,10 +5,14 @@ from collections.abc import Callable, Mapping
 from simulator.engine.simulation import Plan
 from simulator.systems.architecture.results.backlog import Backlog
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.tracing.call_log import take_log
 from simulator.systems.architecture.tracing.recent import SAMPLES_PER_CALM_DIAGNOSIS, SAMPLES_PER_DIAGNOSIS, WINDOW_NS, Recent
 from simulator.systems.architecture.tracing.sample_buffer import SampleBuffer
 from simulator.systems.architecture.tracing.segment_writer import SegmentWriter
 from simulator.systems.architecture.tracing.sliding_window import window_for
+
+NO_ROWS = 1 << 62
+"""A stride that keeps only the first request of each client."""
 
 
 class SkippingWriter(SegmentWriter):
@@ -24,7 +28,8 @@ class SkippingWriter(SegmentWriter):
     def drain(self) -> None:
         """See SegmentWriter."""
         if self._is_skipping:
-            self._run.state.cells["logged_calls"] = 0
+            take_log(self._run.state)
+            self._run.state.cells["stride"] = NO_ROWS
         else:
             super().drain()
 
@@ -44,3 +49,4 @@ class SkippingWriter(SegmentWriter):
         if self._run.now_ns == self._start_ns:
             self._is_skipping, self.recent = False, Recent(self._run, self._start_ns // self._cut.sample_ns)
             self._buffer = SampleBuffer(self._run.state, self.recent.backlog, self._start_ns)
+            self._run.state.cells["stride"] = self._sampler.stride

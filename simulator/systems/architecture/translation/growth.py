@@ -16,10 +16,18 @@ def with_more_tasks(state: State) -> State:
     cells.free_row = size
     cells.free_rows += size
     if cells.logs_calls:
-        state = state._replace(
-            call_log=np.pad(state.call_log, ((0, size), (0, 0))), log_extract=np.pad(state.log_extract, ((0, 0), (0, size)))
-        )
+        state = _with_longer_log(state, size)
     return with_larger_heap(state._replace(tasks=tasks))
+
+
+def _with_longer_log(state: State, calls: int) -> State:
+    return state._replace(
+        call_checksums=np.pad(state.call_checksums, (0, calls)),
+        call_log=np.pad(state.call_log, ((0, calls), (0, 0))),
+        log_extract=np.pad(state.log_extract, ((0, 0), (0, calls))),
+        latency_keys=np.pad(state.latency_keys, (0, 2 * calls)),
+        request_latencies=np.pad(state.request_latencies, (0, calls)),
+    )
 
 
 def with_larger_heap(state: State) -> State:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 import numpy as np
+from numpy.typing import NDArray
 
 from simulator.engine.chance import key
 from simulator.engine.clock import MS, S
@@ -43,7 +44,7 @@ from simulator.systems.architecture.translation.program import AUDIT, Program
 from simulator.systems.architecture.translation.sample_tables import decks
 from simulator.systems.architecture.translation.zones import zones
 
-INITIAL_TASKS, CALL_LOG_ROWS, MAX_VIOLATIONS = 4096, 16_384, 64
+INITIAL_TASKS, LOGGED_CALLS, MAX_VIOLATIONS = 4096, 16_384, 64
 UNLIMITED = 1 << 40
 QUEUE_CORES = 4
 
@@ -93,13 +94,12 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         tokens=np.full(addresses if config.threats.stolen.thieves else 0, -1, np.int64),
         critical_path=np.zeros(len(components) * TIME_USES, np.int64),
         failure_origins=np.zeros(len(components) * OUTCOME_SLOTS, np.int64),
-        call_log=np.zeros((CALL_LOG_ROWS if logs_calls else 0, len(LogColumn)), np.int64),
-        log_extract=np.zeros((len(ExtractColumn), CALL_LOG_ROWS if logs_calls else 0), np.int64),
         violations=new_table(Violation, MAX_VIOLATIONS),
         breakers=breakers,
         breaker_windows=breaker_windows,
         caches=caches,
         cache_entries=cache_entries,
+        **_log_arrays(LOGGED_CALLS if logs_calls else 0),
         **load,
         **balancing,
         **function_arrays(config, seed, keys),
@@ -143,6 +143,24 @@ def _cells(config: Config, warm_ns: int, logs_calls: bool, network_altered: bool
         bug_unbounded_burst=config.faulty == "saves_up_growth",
         bug_overcommit=config.faulty == "crowds_environments",
         bug_timeout_ignores_init=config.faulty == "overlooks_slow_starts",
+    )
+
+
+class _LogArrays(TypedDict):
+    call_checksums: NDArray[np.uint64]
+    call_log: Ints
+    log_extract: Ints
+    latency_keys: Ints
+    request_latencies: Ints
+
+
+def _log_arrays(calls: int) -> _LogArrays:
+    return _LogArrays(
+        call_checksums=np.zeros(calls, np.uint64),
+        call_log=np.zeros((calls, len(LogColumn)), np.int64),
+        log_extract=np.zeros((len(ExtractColumn), calls), np.int64),
+        latency_keys=np.zeros(2 * calls, np.int64),
+        request_latencies=np.zeros(calls, np.int64),
     )
 
 
