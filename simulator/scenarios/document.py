@@ -148,11 +148,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     if find_system(document.system) is None:
         raise Mistake("system", Phrase(N_("The system {name} is neither built in nor loaded: {said}"), name=document.system,
                                        said=wrong_choice("system", document.system, registered())))
-    if document.warm_up_ns >= document.duration_ns:
-        sentence = N_("warm_up_s must be shorter than duration_s: the scenario's warm-up is {warm_up} s and its duration is {duration} s. "
-                      "Shorten the warm-up, for example with warm_up_s={shorter}.")
-        raise Mistake("warm_up_s", Phrase(sentence, warm_up=f"{document.warm_up_s:.12g}", duration=f"{document.duration_s:.12g}",
-                                          shorter=f"{document.duration_s / 5:.6g}"))
+    _check_warm_up(document)
     if document.objective is not None and document.facts.kernel != "traffic" and document.facts.experiments.replicate is None:
         raise Mistake("objective", Phrase(N_("objective must be omitted: {system} has no request load to measure against an SLO."), system=document.system))
     made = _configured(document, document.config)
@@ -171,17 +167,44 @@ def configured(document: ScenarioDocument, config: dict) -> ScenarioDocument:
     return _configured(document.model_copy(update={"compare": None, "beats": None, "pools": None}), config, document.options)
 
 
+def rescheduled(document: ScenarioDocument, duration_s: float, warm_up_s: float, actions: list[dict]) -> ScenarioDocument:
+    """`document`, which has no story, with other times and Actions. Mistake as `parse` says it, but the Config is not read again."""
+    given = {"format": FORMAT, "system": document.system, "duration_s": duration_s, "warm_up_s": warm_up_s, "actions": actions}
+    timed = checked(ScenarioDocument, loaded(given))
+    _check_warm_up(timed)
+    made = document.model_copy(update={"duration_s": timed.duration_s, "warm_up_s": timed.warm_up_s,
+                                       "actions": _checked_actions(timed, document.options)})
+    _check_size(made)
+    return made
+
+
+def _check_warm_up(document: ScenarioDocument) -> None:
+    if document.warm_up_ns >= document.duration_ns:
+        sentence = N_("warm_up_s must be shorter than duration_s: the scenario's warm-up is {warm_up} s and its duration is {duration} s. "
+                      "Shorten the warm-up, for example with warm_up_s={shorter}.")
+        raise Mistake("warm_up_s", Phrase(sentence, warm_up=f"{document.warm_up_s:.12g}", duration=f"{document.duration_s:.12g}",
+                                          shorter=f"{document.duration_s / 5:.6g}"))
+
+
+def _checked_actions(document: ScenarioDocument, options: BaseModel) -> list[ScheduledAction]:
+    actions = check_actions(document.facts, options, [item.model_dump() for item in document.actions], document.duration_ns)
+    return [ScheduledAction(**action.document()) for action in actions]
+
+
+def _check_size(document: ScenarioDocument) -> None:
+    if not document.recordings():  # what they hold is known only when they are at hand: play.prepare looks
+        check_size(document, document.deeds(), {})
+
+
 def _configured(document: ScenarioDocument, config: dict, before: BaseModel | None = None) -> ScenarioDocument:
     """`document` with all that a Config decides; before: the Config for which its actions were checked already."""
     options = checked(document.facts.config, config, "config")
     actions = document.actions
     if before is None or not same_cast(document.facts, options, before):
-        checked_ones = check_actions(document.facts, options, [item.model_dump() for item in actions], document.duration_ns)
-        actions = [ScheduledAction(**action.document()) for action in checked_ones]
+        actions = _checked_actions(document, options)
     made = document.model_copy(update={"config": options.model_dump(mode="json"), "actions": actions})
     made._options, made._replays = options, None
-    if not made.recordings():  # what they hold is known only when they are at hand: play.prepare looks
-        check_size(made, made.deeds(), {})
+    _check_size(made)
     return made
 
 

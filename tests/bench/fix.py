@@ -19,7 +19,7 @@ from simulator.judges.objective import Objective
 from simulator.judges.ordering import Verdict
 from simulator.judges.shares import relate_shares
 from simulator.scenarios.changed_options import with_options
-from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
+from simulator.scenarios.document import ScenarioDocument, parse, with_config
 from simulator.scenarios.kernels import compile_on_demand
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.studies.stress.balancer.cells import Runner
@@ -107,7 +107,7 @@ def _run(document: ScenarioDocument, original: ScenarioDocument | None = None) -
     original = original or document
     late_ms = late_limit_ms(original, {})
     objective = original.objective or Objective(percentile=0.99, below_ms=late_ms, failure_share=0.01)
-    return Judged(Runner(late_ms, {}, lambda: None).measure(bare(document.document()), SEEDS), objective)
+    return Judged(Runner(late_ms, {}, lambda: None).measure(document.document(), SEEDS), objective)
 
 
 if __name__ == "__main__":

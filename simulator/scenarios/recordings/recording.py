@@ -135,8 +135,16 @@ class Recording:
 
     def place_of(self, endpoint: str) -> int:
         """The place in `endpoints` of the one with this name; -1 where there is none."""
-        names = list(map(sealed, self.endpoints))
-        return names.index(sealed(endpoint)) if sealed(endpoint) in names else -1
+        return self._places.get(sealed(endpoint), -1)
+
+    @cached_property
+    def _places(self) -> dict[str, int]:
+        return {sealed(name): place for place, name in reversed(list(enumerate(self.endpoints)))}
+
+    @cached_property
+    def replays(self) -> dict[tuple[object, ...], "Recording"]:
+        """The latest that resampling.taken has derived from this one, oldest first. Whoever holds this Recording may have them."""
+        return {}
 
     @property
     def rows(self) -> int:

@@ -32,6 +32,11 @@ DIFFERING = 0.1
 MAX_REQUESTS = 20_000_000
 """The limit on the requests derived from one Recording, which are held in memory."""
 
+KEPT_REQUESTS, KEPT_REPLAYS = 500_000, 128
+"""So much is kept with a Recording, about 20 MB, because the cells of a study have their seeds and so their traffic in common."""
+
+OPTIONS = ("part", "resampled", "growth", "repeated")
+
 Times = NDArray[np.int64]
 
 
@@ -47,27 +52,11 @@ def taken(recording: Recording, options: Mapping[str, object], seed: int, until_
     """Apply the replay `options` to `recording`: "part" ("all" or "peak_hour"), "resampled", "growth" and "repeated", all optional.
 
     Requests after `until_ns` may be omitted. Raises Mistake if there would be too many."""
-    growth, repeated = _growth(options), options.get("repeated", False)
-    if options.get("resampled"):
-        growth *= 1 + DIFFERING * (2 * uniform(key(seed, "recording/load"), 0) - 1)
-    if options.get("part", "all") == "all" and growth == 1.0 and not repeated and not options.get("resampled"):
-        return recording
-    expected = expected_requests(recording, options, until_ns)
-    if expected > MAX_REQUESTS:
-        sentence = N_("The replay would have {count:,} requests, but the limit is {most:,}. Lower growth or duration_s.")
-        raise Mistake("config.arrivals.growth", Phrase(sentence, count=round(expected), most=MAX_REQUESTS), status=413)
-    day = _part(recording, options)
-    times, picked = [], []
-    for cycle in range(ceil(until_ns / day.span_ns) if repeated else 1):
-        for copy in range(ceil(growth)):
-            name = f"recording/{cycle}/{copy}"
-            resampled = bootstrapped(day, key(seed, name), until_ns) if options.get("resampled") or copy else day
-            if growth - copy < 1.0:
-                retained = uniforms(key(seed, f"{name}/there"), len(resampled.times_ns)) < growth - copy
-                resampled = Day(resampled.times_ns[retained], resampled.picked[retained], day.span_ns)
-            times.append(resampled.times_ns + cycle * day.span_ns)
-            picked.append(resampled.picked)
-    return _picked(recording, np.concatenate(times), np.concatenate(picked))
+    wanted = seed, until_ns, *(options.get(name) for name in OPTIONS)
+    replay = recording.replays.get(wanted) or _derive(recording, options, seed, until_ns)
+    if replay is not recording and wanted not in recording.replays:
+        _remember(recording.replays, wanted, replay)
+    return replay
 
 
 def expected_requests(recording: Recording, options: Mapping[str, object], until_ns: int) -> float:
@@ -99,6 +88,39 @@ def block_ns(day: Day) -> int:
     return max(1, round(day.span_ns / (2 * len(day.times_ns) ** (1 / 3))))
 
 
+def _remember(replays: dict[tuple[object, ...], Recording], wanted: tuple[object, ...], replay: Recording) -> None:
+    """Forget the oldest until the rest fit. Other threads may do the same meanwhile."""
+    replays[wanted], room = replay, KEPT_REQUESTS
+    for age, (known, kept) in enumerate(reversed(replays.copy().items())):
+        room -= kept.rows
+        if room < 0 or age >= KEPT_REPLAYS:
+            replays.pop(known, None)
+
+
+def _derive(recording: Recording, options: Mapping[str, object], seed: int, until_ns: int) -> Recording:
+    growth, repeated = _growth(options), options.get("repeated", False)
+    if options.get("resampled"):
+        growth *= 1 + DIFFERING * (2 * uniform(key(seed, "recording/load"), 0) - 1)
+    if options.get("part", "all") == "all" and growth == 1.0 and not repeated and not options.get("resampled"):
+        return recording
+    expected = expected_requests(recording, options, until_ns)
+    if expected > MAX_REQUESTS:
+        sentence = N_("The replay would have {count:,} requests, but the limit is {most:,}. Lower growth or duration_s.")
+        raise Mistake("config.arrivals.growth", Phrase(sentence, count=round(expected), most=MAX_REQUESTS), status=413)
+    day = _part(recording, options)
+    times, picked = [], []
+    for cycle in range(ceil(until_ns / day.span_ns) if repeated else 1):
+        for copy in range(ceil(growth)):
+            name = f"recording/{cycle}/{copy}"
+            resampled = bootstrapped(day, key(seed, name), until_ns) if options.get("resampled") or copy else day
+            if growth - copy < 1.0:
+                retained = uniforms(key(seed, f"{name}/there"), len(resampled.times_ns)) < growth - copy
+                resampled = Day(resampled.times_ns[retained], resampled.picked[retained], day.span_ns)
+            times.append(resampled.times_ns + cycle * day.span_ns)
+            picked.append(resampled.picked)
+    return _picked(recording, np.concatenate(times), np.concatenate(picked))
+
+
 def _growth(options: Mapping[str, object]) -> float:
     growth = options.get("growth", 1.0)
     assert isinstance(growth, int | float), "the options have been validated"
@@ -107,12 +129,12 @@ def _growth(options: Mapping[str, object]) -> float:
 
 def _part(recording: Recording, options: Mapping[str, object]) -> Day:
     """The whole recording or its peak hour. The span extends to when the next request would be due."""
-    times, indices = recording.arrival_ns, np.arange(recording.rows)
+    times = recording.arrival_ns
     if options.get("part", "all") == "peak_hour" and recording.span_ns > HOUR:
         peak = recording.peak_hour
-        return Day(times[peak] - times[peak.start], indices[peak], HOUR)
+        return Day(times[peak] - times[peak.start], np.arange(peak.start, peak.stop), HOUR)
     gap = recording.span_ns // max(1, recording.rows - 1)
-    return Day(times, indices, recording.span_ns + max(1, gap))
+    return Day(times, np.arange(recording.rows), recording.span_ns + max(1, gap))
 
 
 def _picked(recording: Recording, times: Times, picked: Times) -> Recording:

@@ -12,8 +12,9 @@ from simulator.studies.fix.plan import PlanOf
 from simulator.studies.fix.request import FixRequest, list_seeds
 from simulator.studies.fix.tasks import Phase
 from simulator.studies.stress.balancer import plan as stress_plan
+from simulator.studies.stress.balancer.cell_documents import CellScenario
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.plan import CALM, CellScenario, list_extremes, plan_strategies
+from simulator.studies.stress.balancer.plan import CALM, list_extremes, plan_strategies
 from simulator.studies.stress.balancer.rows import get_strategy
 from simulator.studies.stress.balancer.timing import MIN_SEEDS, follows_schedule, shorten
 from simulator.studies.stress.suite import PlannedTest

@@ -10,8 +10,7 @@ from pydantic import JsonValue
 from simulator.engine.clock import MS
 from simulator.engine.remedy import Permission
 from simulator.judges.objective import Objective
-from simulator.scenarios.content import ScheduledAction
-from simulator.scenarios.document import ScenarioDocument, configured
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.experiment.cell import is_stable
 from simulator.studies.fix.balancer.checks import BRIEF, OF_HTTP, is_check, plan_checks
@@ -23,7 +22,6 @@ from simulator.studies.stress.balancer import pilots
 from simulator.studies.stress.balancer.cells import Runner, passes_cell
 from simulator.studies.stress.balancer.faults import SERVER_FAULTS, SPIKE, list_suite
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.plan import CellScenario
 from simulator.studies.stress.balancer.routes import list_missed
 from simulator.studies.stress.balancer.shape import has_local_servers, is_tcp
 from simulator.studies.stress.request import read_request
@@ -97,8 +95,7 @@ def measure_test(
     elif is_check(planned) and planned["key"] not in BRIEF:
         seeds = seeds[:1]
     scenario = build_scenario(document, details, phase, planned, setup["details"]["pilot"]["victims"])
-    is_custom = bool(planned["actions"])  # the user's actions may lack their defaults
-    runs = runner.count(scenario if is_custom else _adopt(document, scenario), seeds)
+    runs = runner.count(scenario, seeds)
     cell, objective = runner.add_up(runs), Objective.model_validate(setup["objective"])
     measured = Measured(
         counted=cell["counted"],
@@ -142,13 +139,6 @@ def _measure_scale(
 
 def _loses_host(document: ScenarioDocument, test: PlannedTest) -> bool:
     return "unreachable" in (test["key"], *(action.kind for action in list_given_actions(document, test)))
-
-
-def _adopt(document: ScenarioDocument, scenario: CellScenario) -> ScenarioDocument:
-    """`scenario`, which was built from `document`. Validating all of it again would cost a quarter of a small run."""
-    actions = [ScheduledAction.model_validate(action) for action in scenario["actions"]]
-    timed = document.model_copy(update={"duration_s": scenario["duration_s"], "warm_up_s": scenario["warm_up_s"], "actions": actions})
-    return timed if scenario["config"] == document.config else configured(timed, scenario["config"])
 
 
 def _describe_suite_test(document: ScenarioDocument, test: PlannedTest) -> SetupTest:

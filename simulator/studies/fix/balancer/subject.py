@@ -16,6 +16,7 @@ from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts
 from simulator.studies.stress.balancer.cells import Runner
 from simulator.studies.stress.balancer.pilots import run_setup
+from simulator.studies.stress.balancer.plan import add_origin
 from simulator.studies.stress.balancer.runners import Runners
 from simulator.studies.stress.balancer.timing import STEPS
 from simulator.studies.stress.suite import read_actions
@@ -70,7 +71,7 @@ def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, 
     scenario = build_scenario(changed, details, "confirm", own["tests"][test], own["pilot"]["victims"])
     times_ns = [action.at_ns for action in read_actions(scenario["actions"])] or [0]
     until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(scenario["duration_s"] * S)
-    return Watched(scenario, [], (min(times_ns) + until_ns) // 2)
+    return Watched(add_origin(changed, scenario), [], (min(times_ns) + until_ns) // 2)
 
 
 def _restore(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> Applied:

@@ -12,13 +12,14 @@ from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
 from simulator.judges.objective import Objective, RequestCounts, SloResult, judge
 from simulator.judges.tail import together
-from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
 from simulator.studies.experiment.cell import is_stable
+from simulator.studies.stress.balancer.cell_documents import CellScenario, read_cell
 from simulator.studies.stress.balancer.faults import choose_late_ms
 from simulator.studies.stress.balancer.options import get_balancer
-from simulator.studies.stress.balancer.plan import CALM, CellScenario, Details
+from simulator.studies.stress.balancer.plan import CALM, Details
 from simulator.studies.stress.balancer.routes import PlannedRoute, RouteTotals, add_up_route, list_class_limits_ns, list_missed
 from simulator.studies.stress.balancer.timing import STEPS
 from simulator.studies.stress.guess_records import Flip
@@ -88,24 +89,21 @@ class Runner:
             runner._class_late_ns = list_class_limits_ns(runner._routes)
         return runner
 
-    def observe(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
+    def observe(self, scenario: CellScenario, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
         """One run for each seed."""
-        document = _read(scenario)
-        runs = [observe(get_balancer(document), seed, self._build_order(document, seed), watched) for seed in seeds]
-        self._count_cost([run.totals for run in runs])
-        return runs
+        return self._observe(read_cell(scenario), seeds, watched)
 
-    def count(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int]) -> list[Totals]:
+    def count(self, scenario: CellScenario, seeds: Sequence[int]) -> list[Totals]:
         """The totals of one run for each seed. It is faster than `observe`, because it does not locate the late requests."""
-        document = _read(scenario)
+        document = read_cell(scenario)
         runs = [count_totals(get_balancer(document), seed, self._build_order(document, seed)) for seed in seeds]
         self._count_cost(runs)
         return runs
 
-    def measure(self, scenario: CellScenario | ScenarioDocument, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
+    def measure(self, scenario: CellScenario, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
         """The result of a cell. watched: the servers that its fault hits."""
-        document = _read(scenario)
-        runs = self.observe(document, seeds, watched)
+        document = read_cell(scenario)
+        runs = self._observe(document, seeds, watched)
         times_s = [action.at_ns / S for action in document.actions] or [0.0]
         step_s, from_s, until_s = document.duration_s / _count_steps(document, self._steps), min(times_s), max(times_s)
         means = np.mean([run.samples for run in runs], axis=0).round(2)
@@ -138,6 +136,11 @@ class Runner:
             totals["routes"] = [add_up_route(route, runs) for route in self._routes]
         return totals
 
+    def _observe(self, document: ScenarioDocument, seeds: Sequence[int], watched: Sequence[int]) -> list[Observation]:
+        runs = [observe(get_balancer(document), seed, self._build_order(document, seed), watched) for seed in seeds]
+        self._count_cost([run.totals for run in runs])
+        return runs
+
     def _build_order(self, document: ScenarioDocument, seed: int) -> Order:
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
         inputs, steps = replayed(document, self._inputs, seed, actions), _count_steps(document, self._steps)
@@ -167,10 +170,6 @@ def judge_cell(result: CellTotals, objective: Objective) -> SloResult:
 def passes_cell(result: CellTotals, objective: Objective) -> bool:
     """The total must meet the SLO, and no route or method may clearly miss it. Without requests there is no evidence."""
     return judge_cell(result, objective).met and any(result["counted"]) and not list_missed(result.get("routes", ()), objective)
-
-
-def _read(scenario: CellScenario | ScenarioDocument) -> ScenarioDocument:
-    return scenario if isinstance(scenario, ScenarioDocument) else parse(dict(scenario))
 
 
 def _count_steps(document: ScenarioDocument, steps: int) -> int:

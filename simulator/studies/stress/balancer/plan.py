@@ -4,20 +4,19 @@ from collections.abc import Mapping, Sequence
 from math import ceil
 from typing import NotRequired, TypedDict
 
-from pydantic import JsonValue
-
 from simulator.engine.clock import ns_from_s
 from simulator.engine.words import N_
 from simulator.judges.lateness import round_up_limit_ms
 from simulator.judges.objective import Objective
 from simulator.reports.sentences import shortlist
 from simulator.scenarios.action_validation import check_action
-from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.late_limit import late_limit_ms
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.size import expected_work
+from simulator.studies.stress.balancer.cell_documents import CellScenario, Json, read_cell
 from simulator.studies.stress.balancer.faults import Window, list_actions, list_suite
 from simulator.studies.stress.balancer.guesses import plan_guesses
 from simulator.studies.stress.balancer.options import get_balancer
@@ -33,8 +32,8 @@ from simulator.studies.study import Limits
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.slowest import find_slowest_ms
 
-Json = dict[str, JsonValue]
 CALM = PlannedTest(key=NO_FAULT, params={}, title="", actions=[])
+INHERITED = {"format", "system", "title", "duration_s", "warm_up_s", "actions"}
 RATES = ("rate_per_s", "low_rate_per_s", "high_rate_per_s", "growth")
 
 
@@ -65,20 +64,6 @@ class Details(TypedDict):
 
 
 StrategiesPlan = PlanOf[Details]
-
-
-class CellScenario(TypedDict):
-    """The scenario document of a cell, without a seed. It leaves out the user's texts, which describe another run."""
-
-    format: str
-    system: str
-    title: JsonValue
-    proxy: NotRequired[Json]
-    config: Json
-    objective: Json
-    duration_s: float
-    warm_up_s: float
-    actions: list[Json]
 
 
 def _explain_unread(report: Sequence[Finding]) -> Mistake:
@@ -128,8 +113,7 @@ def plan_strategies(
         details["routes"] = routes
 
     def count_requests(test: PlannedTest, fault_s: float) -> float:
-        scenario = build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers))
-        cell = parse({**scenario, "proxy": None})  # the record of the file is large, and does not affect a run
+        cell = read_cell(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers)))
         return expected_work(cell, cell.deeds(), inputs)
 
     limits = limits._replace(seeds=min(limits.seeds, ONE_SERVER_SEEDS)) if has_one_server(document) else limits
@@ -179,21 +163,23 @@ def find_window(document: ScenarioDocument, fault_s: float) -> Window:
 def build_scenario(
     document: ScenarioDocument, details: Details, strategy: Strategy, test: PlannedTest, victims: Sequence[int]
 ) -> CellScenario:
-    """The scenario of a cell. victims: see `list_actions`."""
-    raw, config, is_own = document.document(), get_balancer(document), test["key"] == OWN
-    arrivals = raw["config"]["arrivals"] | _scale_arrivals(config, find_load_factor(details), is_own)
+    """The scenario of a cell, without the record of the proxy's file, which is large and does not affect a run.
+
+    victims: see `list_actions`.
+    """
+    config, is_own = get_balancer(document), test["key"] == OWN
+    raw = document.model_dump(mode="json", by_alias=True, exclude_none=True, include=INHERITED)
+    arrivals = document.config["arrivals"] | _scale_arrivals(config, find_load_factor(details), is_own)
     scenario = CellScenario(
         format=raw["format"],
         system=raw["system"],
         title=raw["title"],
-        config=raw["config"] | {"strategy": strategy, "arrivals": arrivals},
+        config=document.config | {"strategy": strategy, "arrivals": arrivals},
         objective=details["objective"],
         duration_s=raw["duration_s"],
         warm_up_s=raw["warm_up_s"],
         actions=raw["actions"],
     )
-    if "proxy" in raw:
-        scenario["proxy"] = raw["proxy"]
     if is_own:
         return scenario
     step_s, warm = details["fault_s"] / STEPS_DURING, count_warm_up_steps(document, details["fault_s"])
@@ -202,6 +188,11 @@ def build_scenario(
     scenario["warm_up_s"] = round(step_s * warm, 9)
     scenario["actions"] = test["actions"] or [action.document() for action in faults]
     return scenario
+
+
+def add_origin(document: ScenarioDocument, scenario: CellScenario) -> dict[str, object]:
+    """A cell's scenario as a user opens it: with the record of the proxy's file."""
+    return {**scenario, **document.model_dump(mode="json", by_alias=True, exclude_none=True, include={"proxy"})}
 
 
 def _choose_slo(

@@ -10,7 +10,7 @@ from simulator.studies.stress.balancer.cells import CellResult
 from simulator.studies.stress.balancer.flips import find_flips
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.pilots import BetterLoad, Setup, find_better_load, list_loads, run_setup
-from simulator.studies.stress.balancer.plan import CALM, StrategiesPlan, build_scenario, plan_strategies
+from simulator.studies.stress.balancer.plan import CALM, StrategiesPlan, add_origin, build_scenario, plan_strategies
 from simulator.studies.stress.balancer.runners import Runners
 from simulator.studies.stress.balancer.server_fault import find_server_fault
 from simulator.studies.stress.tasks import Results, Task
@@ -74,7 +74,7 @@ def watch(document: ScenarioDocument, plan: StrategiesPlan, results: Results, ro
     lanes = [_build_lane(grid, lane) for lane in sorted((index, other))] if other is not None else []
     # The stage describes the run up to the cursor, so before the fault it could contradict the cell.
     at_ns = ns_from_s((cell.result["from_s"] + find_end_s(cell.result)) / 2)
-    return Watched({**scenario, "seed": details["first_seed"] + median}, lanes, at_ns)
+    return Watched(add_origin(document, scenario) | {"seed": details["first_seed"] + median}, lanes, at_ns)
 
 
 def _build_lane(grid: Grid, row: int) -> WatchedLane:
