@@ -4,18 +4,25 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from simulator.parts.jit.tables import Ints
 
 
 def addresses(state: NamedTuple, functions: tuple[int, ...]) -> Ints:
     """The address table: the address and shape of each array, then the addresses of the functions, grouped by owner."""
-    entries: list[int] = []
-    for array in state:
-        assert array.flags.c_contiguous, "compiled code expects C order"
-        assert array.itemsize % 8 == 0, "every number has 64 bits, also in the browser, where NumPy's default integer has 32"
-        entries += (array.ctypes.data, *array.shape)
-    return np.array([*entries, *functions], np.int64)
+    return np.array([*(entry for array in state for entry in _describe(array)), *functions], np.int64)
+
+
+def update_addresses(table: Ints, before: NamedTuple, state: NamedTuple) -> Ints:
+    """The address table of `state`, from that of a State with which it shares most arrays. Asking NumPy for an address is slow."""
+    table, place = table.copy(), 0
+    for old, array in zip(before, state, strict=True):
+        end = place + 1 + array.ndim
+        if array is not old:
+            table[place:end] = _describe(array)
+        place = end
+    return table
 
 
 def taking_state(entry: Callable[..., int], state: NamedTuple, functions: tuple[int, ...]) -> Callable[..., int]:
@@ -31,3 +38,9 @@ def taking_state(entry: Callable[..., int], state: NamedTuple, functions: tuple[
         return entry(address, *arguments)
 
     return run
+
+
+def _describe(array: NDArray[np.generic]) -> tuple[int, ...]:
+    assert array.flags.c_contiguous, "compiled code expects C order"
+    assert array.itemsize % 8 == 0, "every number has 64 bits, also in the browser, where NumPy's default integer has 32"
+    return array.ctypes.data, *array.shape

@@ -226,11 +226,9 @@ def _classes_by_endpoint(classes, recording) -> np.ndarray | int:
     return class_of[recording.endpoint]
 
 
-def expected_arrivals(config, duration_ns: int, inputs: dict, answer_ns: float) -> float:
-    """How many requests the arrival law sends within `duration_ns`; closed clients have their answer after answer_ns at least."""
+def expected_arrivals(config, duration_ns: int, answer_ns: float) -> float:
+    """How many requests an arrival law without a recording sends within `duration_ns`; closed clients have their answer after answer_ns at least."""
     arrivals, seconds = config.arrivals, duration_ns / S
-    if arrivals.law == "recorded":
-        return float(np.searchsorted(recorded_requests(config, inputs)[0], duration_ns, "right"))
     if arrivals.law == "curve":
         return expected_until(*cumulated(arrivals), float(duration_ns))
     if arrivals.law == "closed":

@@ -25,6 +25,9 @@ COLUMNS = ("arrival_ns", "demand_ns", "duration_ns", "endpoint", "status", "aske
 REPLAYED = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed", "kind")
 """Columns that a replay depends on, and so does the digest."""
 
+KEPT_REQUESTS = 500_000
+"""The replays that a Recording keeps have at most so many requests together, which take about 25 MB."""
+
 SEAL = "sha256:"
 UNNAMED = "unnamed:"
 """With a number, it stands for an endpoint in an export for a viewer who may not see the log."""
@@ -145,6 +148,11 @@ class Recording:
     def replays(self) -> dict[tuple[object, ...], "Recording"]:
         """The latest that resampling.taken has derived from this one, oldest first. Whoever holds this Recording may have them."""
         return {}
+
+    @property
+    def prepared(self) -> dict[str, Any]:
+        """Where a system may keep what it has made of this Recording. A large one keeps nothing."""
+        return vars(self).setdefault("_prepared", {}) if self.rows <= KEPT_REQUESTS else {}
 
     @property
     def rows(self) -> int:

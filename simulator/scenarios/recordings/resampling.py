@@ -20,7 +20,7 @@ from simulator.engine.clock import S
 from simulator.engine.draws import uniforms
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.recordings.recording import COLUMNS, REPLAYED, Recording
+from simulator.scenarios.recordings.recording import COLUMNS, KEPT_REQUESTS, REPLAYED, Recording
 
 HOUR, DAY = 3600 * S, 86_400 * S
 SHIFT_DIVISOR = 8
@@ -32,8 +32,8 @@ DIFFERING = 0.1
 MAX_REQUESTS = 20_000_000
 """The limit on the requests derived from one Recording, which are held in memory."""
 
-KEPT_REQUESTS, KEPT_REPLAYS = 500_000, 128
-"""So much is kept with a Recording, about 20 MB, because the cells of a study have their seeds and so their traffic in common."""
+KEPT_REPLAYS = 128
+"""The cells of a study have their seeds, and so their traffic, in common."""
 
 OPTIONS = ("part", "resampled", "growth", "repeated")
 

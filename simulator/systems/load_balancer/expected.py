@@ -7,8 +7,9 @@ from numpy.typing import NDArray
 
 from simulator.engine.clock import S
 from simulator.engine.words import N_
-from simulator.parts.load.laws import InputMissing, expected_arrivals, mean_demand_ns
+from simulator.parts.load.laws import InputMissing, expected_arrivals
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.recorded_traffic import read_traffic
 
 NOTHING_RECORDED = np.zeros((2, 0), np.int64)
 
@@ -17,7 +18,11 @@ def expected_requests(config: Config, duration_ns: int, inputs: dict[str, object
     """The expected number of requests, or sub-requests with fan-out, within `duration_ns` if no action changes the load."""
     seconds, fastest = duration_ns / S, max(group.speed for group in config.servers)
     attacks = sum(attack.rate_per_s * min(attack.length_s, max(0.0, seconds - attack.start_s)) for attack in config.attacks)
-    sent: float = expected_arrivals(config, duration_ns, inputs, mean_demand_ns(config.service, NOTHING_RECORDED) / fastest)
+    traffic = read_traffic(config, inputs)
+    if config.arrivals.law == "recorded":
+        sent = float(traffic.requests[0].searchsorted(duration_ns, "right"))
+    else:
+        sent = expected_arrivals(config, duration_ns, traffic.mean_demand_ns / fastest)
     return float(config.fan_out * (sent + attacks))
 
 

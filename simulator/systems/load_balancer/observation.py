@@ -15,7 +15,7 @@ from simulator.systems.load_balancer.offered import mean_work_ns
 from simulator.systems.load_balancer.recorder import sent
 from simulator.systems.load_balancer.sample_rows import ATTEMPTS, BACKLOG, FAILED_AFTER_WARM_UP, LATE, LATE_BY_SERVER, LATE_IN_SERVICE
 from simulator.systems.load_balancer.simulation import LoadBalancer
-from simulator.systems.load_balancer.summary import present_ns, utilisation
+from simulator.systems.load_balancer.summary import utilisation
 from simulator.systems.load_balancer.totals import ScriptedRun, Totals
 
 SERIES = ("attempts", "watched", "failed", "late", "queued")
@@ -81,9 +81,9 @@ def _measure_load(run: LoadBalancer) -> float:
     The capacity is that of the servers at the start, whatever an autoscaler adds.
     """
     config = run.config
-    busy: float = utilisation(run, present_ns(run))
-    if config.balancers.cache.on or config.server_cache.on:
-        return busy
     capacity = sum(group.count * group.speed * group.slots for group in config.servers if not (group.backup or group.disabled))
+    if config.balancers.cache.on or config.server_cache.on or not capacity:
+        run.recorder.touch(run.state, run.now_ns)
+        return float(utilisation(run))
     requests = sent(run.state) - run.recorder.sent_before
-    return float(requests * mean_work_ns(run) / (run.now_ns - run.warm_ns) / capacity) if capacity else busy
+    return float(requests * mean_work_ns(run) / (run.now_ns - run.warm_ns) / capacity)

@@ -27,6 +27,7 @@ from simulator.systems.load_balancer.kernel.workspace import addresses
 from simulator.systems.load_balancer.layout import (
     CHANGED, FINISHED, HEAP_FULL, OK, POOL_FULL, ROWS_AT_ONCE, TABLE_STALE, TOTAL, State,
 )
+from simulator.systems.load_balancer.recorded_traffic import read_traffic
 from simulator.systems.load_balancer.recorder import Recorder
 from simulator.systems.load_balancer.summary import failures, over_time, summary
 from simulator.systems.load_balancer.timeline_probe import TimelineProbe
@@ -43,6 +44,7 @@ class LoadBalancer:
     """One execution. `keep` False: no single request is kept, memory does not grow with their number."""
 
     checks_stability = True
+    is_traced = True  # False where nobody reads which Actions were done and how servers changed
 
     def __init__(self, config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
         self.config, self.cut, self.keep = config, cut, keep
@@ -56,8 +58,7 @@ class LoadBalancer:
         self.shared_errors: dict | None = None  # the params of the last `errors` on all servers, which new ones get too
         self.objective: Objective | None = None  # what the summary holds the load against
         self.accounts: list[tuple] = []  # (at_ns, Account) at the end of each window, where there is an objective
-        recorded = laws.recorded_requests(config, inputs)
-        self.mean_demand_ns = laws.mean_demand_ns(config.service, recorded)
+        recorded, self.mean_demand_ns = read_traffic(config, inputs)
         self.state = states.new_state(config, seed, recorded, recorded_keys(config, inputs), self.warm_ns, keep)
         if config.recorded_sources:
             self.state = self.state._replace(sources=recorded_sources(config, inputs))
@@ -103,7 +104,7 @@ class LoadBalancer:
         while self.at_end is None:
             noticed = self._agenda[0][0] if self._agenda else NEVER
             if self.recorder.next_ns < until_ns:
-                bulk_samples.take_before(self, min(until_ns, noticed, self._next_look))
+                bulk_samples.take_before(self, min(until_ns + 1, noticed, self._next_look))
             stop = min(until_ns, noticed, self.recorder.next_ns, self._next_look)
             if self.now_ns < self.warm_ns <= stop:
                 self.kernel(self.warm_ns - 1)  # what is sent at this very time counts

@@ -53,6 +53,7 @@ class ScriptedRun:
         sample_ns = -(-order.duration_ns // order.samples)
         plan = Plan(order.duration_ns, order.duration_ns, sample_ns)
         self.run = LoadBalancer(config, seed, plan, order.inputs, {"warm_up_ns": order.warm_ns}, False)
+        self.run.is_traced = False
         self.run.cells["late"] = self.run.state.kinds["late"] = order.late_ns
         self.run.state.kinds["late"][: len(order.class_late_ns)] = order.class_late_ns
         self.has_skipped = False
@@ -67,7 +68,6 @@ class ScriptedRun:
                 self._try_action(self._waiting.popleft())
             run.advance(until_ns)
             self._order.beat()
-        run.recorder.touch(run.state, run.now_ns)
 
     def finish(self) -> Totals:
         """At the end of the duration. It lets the open requests finish, if the options say so."""

@@ -75,7 +75,7 @@ def expected_requests(config: Config, graph: CallGraph, duration_ns: int, inputs
         if part.arrivals.law == "recorded":
             return replayed
         if part.arrivals.law != "closed":
-            return float(laws.expected_arrivals(SimpleNamespace(arrivals=part.arrivals), duration_ns, {}, 0.0))
+            return float(laws.expected_arrivals(SimpleNamespace(arrivals=part.arrivals), duration_ns, 0.0))
         return float(part.arrivals.clients * duration_ns / max(_cycle_ns(config, graph, part) or MS, 1.0))
 
     return {part.name: sent(part) for part in config.parts if part.kind == "clients"}

@@ -41,9 +41,10 @@ def perform(run, action: Action) -> None:
     spec, server, params = check(action, *states_now)
     run.acted = True
     values = {"target": action.target} | params | apply(run, action.kind, server, params)
-    values = {name: f"{value:g}" if isinstance(value, float) else value for name, value in values.items()}
-    run.trace.row("actions", {"at_ns": run.now_ns, "kind": action.kind, "target": action.target, "params": params,
-                              "said": sentence(spec.done, values), "values": values})
+    if run.is_traced:
+        values = {name: f"{value:g}" if isinstance(value, float) else value for name, value in values.items()}
+        run.trace.row("actions", {"at_ns": run.now_ns, "kind": action.kind, "target": action.target, "params": params,
+                                  "said": sentence(spec.done, values), "values": values})
     run.kernel(run.now_ns)
 
 
@@ -294,6 +295,8 @@ def _changed(run, server: int) -> None:
 def write_changes(run) -> None:
     """Write into the Trace which servers have stopped, go on, have another speed or are avoided, other than it says."""
     at_ns, run.cells["changed"] = int(run.cells["changed"]) - 1, 0
+    if not run.is_traced:
+        return
     balancer_arrays.tell_changes(run, at_ns)
     standing = run.state.standing
     run.state.nodes["known_down"] = ((standing["down"] != 0) | (standing["ejected"] != 0) | (standing["suspended"] != 0)).any(axis=0)
@@ -320,6 +323,8 @@ def _condition(state, collecting, slow, episode, warm, known_down) -> tuple[str,
 
 
 def _write(run, server: int, at_ns: int) -> None:
+    if not run.is_traced:
+        return
     state, slow, known_down = run.shown[server] = condition(run.state.nodes[server])
     faults = silent_faults.describe_faults(run.state.nodes[server])
     run.trace.row("changes", {"at_ns": at_ns, "server": server, "state": state, "slow": slow, "known_down": known_down} | faults)

@@ -43,11 +43,12 @@ class Workspace:
         self._memory[:] = self._initial
         return self.state
 
-    def addresses(self, functions: tuple[int, ...]) -> NDArray[np.int64]:
-        """address_table.addresses, cached because the arrays never move."""
+    def addresses(self, state: State, functions: tuple[int, ...]) -> NDArray[np.int64]:
+        """address_table.addresses for a State that was made from its own. Those of its own arrays are cached, because they never move."""
         if self._addresses is None or self._addresses[0] != functions:
             self._addresses = functions, address_table.addresses(self.state, functions)
-        return self._addresses[1]
+        table = self._addresses[1]
+        return table if state is self.state else address_table.update_addresses(table, self.state, state)
 
 
 _latest: list[Workspace] = []
@@ -71,6 +72,6 @@ def release(state: State) -> None:
 
 def addresses(state: State, functions: tuple[int, ...]) -> NDArray[np.int64]:
     """address_table.addresses for any State."""
-    if _latest and _latest[0].state is state:
-        return _latest[0].addresses(functions)
+    if _latest and _latest[0].state.cells is state.cells:
+        return _latest[0].addresses(state, functions)
     return address_table.addresses(state, functions)
