@@ -34,6 +34,7 @@ Files
 Conventions
 -----------
 - `s` is the state and `c` is `s.cells[0]`, its scalar variables. `row` is an index of `s.tasks`, `node_id` one of `s.nodes`, and so on.
+- Functions take a task itself rather than its row, because every indexing is checked in WebAssembly.
 - Times are integer nanoseconds. -1 means "none" or "not yet".
 - An index of a table of records is never negative: compiled code does not count it from the end.
 - Task rows are reused, so a reference that may outlive its task is a pair of row and `id`.

@@ -9,25 +9,25 @@ from simulator.systems.architecture.kernel.environments import acquire_environme
 from simulator.systems.architecture.kernel.events import schedule, set_timer
 from simulator.systems.architecture.kernel.feature_records import Pool
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 ADMISSIONS_PER_STEP = 8
 """Bounds the events that one step adds for a pool. An ADMIT_QUEUED at the same time admits the next calls."""
 
 
 @plain
-def admit_function_call(s: View, c: Cells, row: int) -> bool:
+def admit_function_call(s: View, c: Cells, task: Task) -> bool:
     """Give a call an environment, or queue it for one. False if it has to be throttled."""
-    pool_id = s.nodes[s.tasks[row].node].pool
+    pool_id = s.nodes[task.node].pool
     pool = s.pools[pool_id]
     if pool.call_interval > 0 and not is_within_call_rate(pool, c.now):
         return False
     schedule_autoscaler_tick(s, c, pool_id)
-    if pool.queued_calls == 0 and acquire_environment(s, c, row, pool_id):
+    if pool.queued_calls == 0 and acquire_environment(s, c, task, pool_id):
         return True
     if pool.queue_timeout == 0:
         return False
-    queue_for_environment(s, c, row, pool_id)
+    queue_for_environment(s, c, task, pool_id)
     return True
 
 
@@ -42,30 +42,30 @@ def is_within_call_rate(pool: Pool, now: int) -> bool:
 
 
 @plain
-def finish_function_call(s: View, c: Cells, row: int) -> None:
+def finish_function_call(s: View, c: Cells, task: Task) -> None:
     """Release a call's environment. This may admit queued calls of any function, because all share the account's limit."""
-    release_environment(s, c, row)
+    release_environment(s, c, task)
     if c.queued_calls > 0:
         for pool_id in range(len(s.pools)):
             admit_queued_calls(s, c, pool_id)
 
 
 @plain
-def queue_for_environment(s: View, c: Cells, row: int, pool_id: int) -> None:
+def queue_for_environment(s: View, c: Cells, call: Task, pool_id: int) -> None:
     """Queue a call until it gets an environment or times out. All calls have the same timeout, so the head times out first."""
-    pool, call = s.pools[pool_id], s.tasks[row]
+    pool = s.pools[pool_id]
     call.next = -1
     if pool.queued_calls > 0:
-        s.tasks[pool.queue_tail].next = row
+        s.tasks[pool.queue_tail].next = call.row
     else:
-        pool.queue_head = row
-    pool.queue_tail = row
+        pool.queue_head = call.row
+    pool.queue_tail = call.row
     pool.queued_calls += 1
     pool.queue_area -= c.now
     c.queued_calls += 1
     node = s.nodes[call.node]
     node.longest_queue = max(node.longest_queue, pool.queued_calls)
-    set_timer(s, c, row, c.now + pool.queue_timeout, Stage.QUEUED_FOR_ENVIRONMENT)
+    set_timer(s, c, call, c.now + pool.queue_timeout, Stage.QUEUED_FOR_ENVIRONMENT)
     wait_for_scaling_token(s, c, pool_id)
 
 
@@ -100,7 +100,7 @@ def admit_queued_calls(s: View, c: Cells, pool_id: int) -> None:
             return
         row, warm_before = pool.queue_head, pool.warm
         following = s.tasks[row].next  # acquire_environment may overwrite it
-        if not acquire_environment(s, c, row, pool_id):
+        if not acquire_environment(s, c, s.tasks[row], pool_id):
             wait_for_scaling_token(s, c, pool_id)
             return
         pool.waited += pool.warm - warm_before  # a queued call counts as having waited, even if its environment is warm

@@ -9,7 +9,7 @@ from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.enums import BreakerState
 from simulator.systems.architecture.kernel.feature_records import Breaker
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain
@@ -22,9 +22,8 @@ def would_permit(s: View, c: Cells, link_id: int) -> bool:
 
 
 @plain
-def acquire_permit(s: View, c: Cells, attempt_row: int) -> bool:
+def acquire_permit(s: View, c: Cells, attempt: Task) -> bool:
     """Whether the breaker lets an attempt through."""
-    attempt = s.tasks[attempt_row]
     breaker = s.breakers[attempt.link]
     if breaker.state == BreakerState.OPEN and c.now - breaker.since > breaker.open_duration:
         enter_state(breaker, BreakerState.HALF_OPEN, c.now)
@@ -38,9 +37,8 @@ def acquire_permit(s: View, c: Cells, attempt_row: int) -> bool:
 
 
 @plain
-def record_outcome(s: View, c: Cells, attempt_row: int, failed: bool) -> None:
+def record_outcome(s: View, c: Cells, attempt: Task, failed: bool) -> None:
     """Add the outcome of a permitted attempt to the window, and open or close the breaker if that decides it."""
-    attempt = s.tasks[attempt_row]
     attempt.holds_permit = False
     breaker = s.breakers[attempt.link]
     if breaker.state == BreakerState.OPEN:
@@ -63,9 +61,8 @@ def record_outcome(s: View, c: Cells, attempt_row: int, failed: bool) -> None:
 
 
 @plain
-def release_permit(s: View, attempt_row: int) -> None:
+def release_permit(s: View, attempt: Task) -> None:
     """Return the permit of an attempt whose caller is gone. Otherwise a half-open breaker would wait for its outcome forever."""
-    attempt = s.tasks[attempt_row]
     attempt.holds_permit = False
     breaker = s.breakers[attempt.link]
     if breaker.state == BreakerState.HALF_OPEN and attempt.sent >= breaker.since:

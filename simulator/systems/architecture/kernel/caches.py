@@ -12,16 +12,15 @@ from simulator.systems.architecture.kernel.enums import NodeState, Stage, TimeUs
 from simulator.systems.architecture.kernel.events import make_ready
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.paths import add_time
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 NO_FETCH, NO_WAITERS = 0, -1
 """Special values of `CacheEntry.waiters`."""
 
 
 @plain
-def cache_get(s: View, c: Cells, row: int) -> None:
+def cache_get(s: View, c: Cells, task: Task) -> None:
     """Execute a CACHE_GET. With single-flight, a miss blocks if another task is already fetching the key."""
-    task = s.tasks[row]
     op, cache_id = s.ops[task.pc], s.nodes[task.node].cache
     cache = s.caches[cache_id]
     if cache.hit_ratio >= 0.0:
@@ -43,7 +42,7 @@ def cache_get(s: View, c: Cells, row: int) -> None:
             task.stage = Stage.BLOCKED
             task.since = c.now
             task.next = entry.waiters - 1  # negative at the end of the list
-            entry.waiters = row + 1
+            entry.waiters = task.row + 1
             return
         elif cache.single_flight:
             entry.waiters = NO_WAITERS
@@ -52,13 +51,12 @@ def cache_get(s: View, c: Cells, row: int) -> None:
     cache.misses += not hit
     task.cache_miss = op.flag and not hit
     task.pc = op.target if hit else task.pc + 1
-    make_ready(s, c, row, Stage.RUNNABLE)
+    make_ready(s, c, task, Stage.RUNNABLE)
 
 
 @plain
-def end_single_flight(s: View, c: Cells, row: int) -> None:
+def end_single_flight(s: View, c: Cells, task: Task) -> None:
     """End a task's fetch. Its waiters repeat their lookup in order of arrival, unless the instance has crashed with all of them."""
-    task = s.tasks[row]
     entry = s.cache_entries[s.nodes[task.node].cache, task.key]
     latest, waiter = entry.waiters - 1, -1
     entry.waiters = NO_FETCH
@@ -68,10 +66,10 @@ def end_single_flight(s: View, c: Cells, row: int) -> None:
         s.tasks[latest].next = waiter
         waiter, latest = latest, earlier
     while waiter >= 0:
-        following = s.tasks[waiter].next
-        add_time(s, c, s.tasks[waiter], task.component, TimeUse.WAITING, c.now - s.tasks[waiter].since)
-        make_ready(s, c, waiter, Stage.RUNNABLE)
-        waiter = following
+        waiting = s.tasks[waiter]
+        waiter = waiting.next
+        add_time(s, c, waiting, task.component, TimeUse.WAITING, c.now - waiting.since)
+        make_ready(s, c, waiting, Stage.RUNNABLE)
 
 
 @plain

@@ -12,11 +12,11 @@ from simulator.systems.architecture.kernel.records import Cells, Client, Task
 
 
 @plain
-def log_call(s: View, c: Cells, row: int) -> None:
+def log_call(s: View, c: Cells, task: Task) -> None:
     """Append a finished call to the call log, if the run keeps one."""
     if not c.logs_calls:
         return
-    task, client = s.tasks[row], client_of(s, row)
+    client = client_of(s, task)
     s.call_checksums[c.logged_calls] = compute_checksum(task)
     c.logged_calls += 1
     sample_call(s, c, task)

@@ -8,9 +8,9 @@ from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
 from simulator.parts.load.buckets import bucket_of
 from simulator.parts.load.rate_curve import expected_until, reached_at
-from simulator.parts.load.workload import FIRST_THOUGHTS, think_time, zipf
+from simulator.parts.load.workload import FIRST_THOUGHTS, think_time, zipf_between
 from simulator.systems.architecture.kernel.call_log import log_call
-from simulator.systems.architecture.kernel.connections import address_of
+from simulator.systems.architecture.kernel.connections import address_of, client_of
 from simulator.systems.architecture.kernel.databases import VERSION_STRIDE
 from simulator.systems.architecture.kernel.draws import derive_draw
 from simulator.systems.architecture.kernel.enums import EventKind, Invariant, Outcome, Stage
@@ -26,7 +26,7 @@ from simulator.systems.architecture.kernel.events import (
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
 from simulator.systems.architecture.kernel.paths import add_to_totals
 from simulator.systems.architecture.kernel.probes import finish_probe
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 from simulator.systems.architecture.kernel.samples import deal_sample
 
 
@@ -34,16 +34,16 @@ from simulator.systems.architecture.kernel.samples import deal_sample
 def send_request(s: View, c: Cells, client_id: int) -> None:
     """Send a client's next request, and schedule the one after it."""
     client = s.clients[client_id]
-    row = allocate_task(s, c)
-    task, index = s.tasks[row], client.sent
+    task = allocate_task(s, c)
+    index = client.sent
     request_type = client.first_request_type
     if client.request_type_count > 1:
         drawn = uniform(client.request_type_key, index)
         last_type = request_type + client.request_type_count - 1
         while request_type < last_type and drawn > s.request_types[request_type].cumulative_share:
             request_type += 1
-    init_call(c, task, row)
-    task.request = index * len(s.clients) + client_id
+    init_call(c, task)
+    task.request, task.client = index * len(s.clients) + client_id, client_id
     task.request_type = request_type
     task.sample = deal_sample(s, request_type)
     task.draw = task.request_draw = index if client_id == 0 else derive_draw(client.draw_key, index, 0)
@@ -51,7 +51,7 @@ def send_request(s: View, c: Cells, client_id: int) -> None:
     if client.arrival_distribution == laws.RECORDED_ARRIVALS:
         task.key = s.recorded[2, index]
     else:
-        task.key = zipf(client.item_key, index, client.keys, client.skew)
+        task.key = zipf_between(client.item_key, index, client.keys, client.skew, client.zipf_low, client.zipf_high)
     task.parent = task.parent_id = task.link = -1
     task.attempt = 0
     task.endpoint = s.request_types[request_type].endpoint
@@ -67,18 +67,17 @@ def send_request(s: View, c: Cells, client_id: int) -> None:
     client.sent += 1
     client.outstanding += 1
     draw_next_arrival(s, c, client_id)
-    make_ready(s, c, row, Stage.RUNNABLE)
+    make_ready(s, c, task, Stage.RUNNABLE)
     if client.audit_endpoint >= 0:
-        start_audit(s, c, row, client.audit_endpoint)
+        start_audit(s, c, task, client.audit_endpoint)
 
 
 @plain
-def start_audit(s: View, c: Cells, row: int, endpoint: int) -> None:
+def start_audit(s: View, c: Cells, request: Task, endpoint: int) -> None:
     """Start the background task that later checks the atomicity of a request's side effects."""
-    auditor_row = allocate_task(s, c)
-    request, auditor = s.tasks[row], s.tasks[auditor_row]
-    init_call(c, auditor, auditor_row)
-    auditor.request = request.request
+    auditor = allocate_task(s, c)
+    init_call(c, auditor)
+    auditor.request, auditor.client = request.request, request.client
     auditor.request_type = -1
     auditor.draw = auditor.request_draw = request.draw
     auditor.source = request.source
@@ -93,7 +92,7 @@ def start_audit(s: View, c: Cells, row: int, endpoint: int) -> None:
     auditor.deadline = auditor.client_deadline = NEVER
     auditor.call_message = -1
     auditor.event = request.call_message
-    make_ready(s, c, auditor_row, Stage.RUNNABLE)
+    make_ready(s, c, auditor, Stage.RUNNABLE)
 
 
 @plain
@@ -150,42 +149,39 @@ def set_load(s: View, c: Cells, client_id: int, factor: float) -> None:
 
 
 @plain
-def finish_request(s: View, c: Cells, row: int) -> None:
+def finish_request(s: View, c: Cells, task: Task) -> None:
     """End a root task: a client's request, or a background task."""
-    task = s.tasks[row]
     task.done = c.now
-    log_call(s, c, row)
+    log_call(s, c, task)
     if task.request_type < 0:
         if s.endpoints[task.endpoint].probe >= 0:
-            finish_probe(s, row)
+            finish_probe(s, task)
         if task.outcome != Outcome.OK and s.endpoints[task.endpoint].delivers_message:
-            report_violation(s, c, Invariant.NO_LOST_MESSAGES, row, task.component)
-        free_task(s, c, row)
+            report_violation(s, c, Invariant.NO_LOST_MESSAGES, task, task.component)
+        free_task(s, c, task)
         return
     c.in_system -= 1
     c.in_system_area += c.now
-    client_id = s.request_types[task.request_type].client
-    client = s.clients[client_id]
+    client = client_of(s, task)
     client.outstanding -= 1
     client.succeeded += task.outcome == Outcome.OK
     client.failed += task.outcome != Outcome.OK
     if client.closed_users:
-        schedule(s, c, c.now + think_time(client, task.request // len(s.clients)), EventKind.NEXT_REQUEST, client_id)
+        schedule(s, c, c.now + think_time(client, task.request // len(s.clients)), EventKind.NEXT_REQUEST, task.client)
     if task.outcome == Outcome.OK:
-        check_read_your_writes(s, c, row)
+        check_read_your_writes(s, c, task)
     if task.sent >= c.warm_up_end:
         s.outcomes[task.request_type, task.outcome] += 1
         if task.outcome == Outcome.OK:
-            record_latency(s, c, row)
+            record_latency(s, c, task)
     else:
         s.warm_up_outcomes[task.request_type, task.outcome] += 1
-    free_task(s, c, row)
+    free_task(s, c, task)
 
 
 @inline
-def record_latency(s: View, c: Cells, row: int) -> None:
+def record_latency(s: View, c: Cells, task: Task) -> None:
     """Add a successful request to the latency histogram and to the total critical path."""
-    task = s.tasks[row]
     request_type, latency = s.request_types[task.request_type], c.now - task.sent
     c.unaccounted += abs(latency - add_to_totals(s, task))
     bucket = bucket_of(latency)
@@ -196,9 +192,9 @@ def record_latency(s: View, c: Cells, row: int) -> None:
 
 
 @plain
-def check_read_your_writes(s: View, c: Cells, row: int) -> None:
+def check_read_your_writes(s: View, c: Cells, task: Task) -> None:
     """Remember a user's last write, and report a later read of that key that returned an older version from the same database."""
-    task, address = s.tasks[row], address_of(s, row)
+    address = address_of(s, task)
     if address == ANONYMOUS:
         return
     last_write = s.last_writes[address]
@@ -211,4 +207,4 @@ def check_read_your_writes(s: View, c: Cells, row: int) -> None:
         and task.key == key
         and task.sent >= acknowledged
     ):
-        report_violation(s, c, Invariant.READ_YOUR_WRITES, row, task.key)
+        report_violation(s, c, Invariant.READ_YOUR_WRITES, task, task.key)

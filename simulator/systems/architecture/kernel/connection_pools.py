@@ -11,33 +11,32 @@ from simulator.systems.architecture.kernel.enums import NodeState, RetryMode, St
 from simulator.systems.architecture.kernel.events import free_task, make_ready, set_timer
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.paths import add_time
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain
-def pool_of(s: View, row: int) -> int:
+def pool_of(s: View, task: Task) -> int:
     """The pool from which a task's current CALL takes its connection."""
-    task = s.tasks[row]
     return s.links[s.ops[task.pc].link].first_pool + task.node - s.components[task.component].first_node
 
 
 @plain
-def acquire_connection(s: View, c: Cells, row: int) -> None:
+def acquire_connection(s: View, c: Cells, task: Task) -> None:
     """Queue a task for a connection. It executes its CALL again once it holds one."""
-    task, pool_id = s.tasks[row], pool_of(s, row)
+    pool_id = pool_of(s, task)
     pool, op = s.connection_pools[pool_id], s.ops[task.pc]
     if task.kept_pool == pool_id:
         task.kept_pool, task.holds_connection = -1, True
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
         return
     task.since = c.now
     task.stage = Stage.QUEUED_FOR_CONNECTION
     task.previous, task.next = pool.tail, -1
     if pool.tail >= 0:
-        s.tasks[pool.tail].next = row
+        s.tasks[pool.tail].next = task.row
     else:
-        pool.head = row
-    pool.tail = row
+        pool.head = task.row
+    pool.tail = task.row
     pool.queued += 1
     pool.queue_area -= c.now
     dispatch_connections(s, c, pool_id)
@@ -49,13 +48,13 @@ def acquire_connection(s: View, c: Cells, row: int) -> None:
     if pool.timeout >= 0:
         end = min(end, c.now + pool.timeout)
     if end < NEVER:
-        set_timer(s, c, row, end, Stage.QUEUED_FOR_CONNECTION)
+        set_timer(s, c, task, end, Stage.QUEUED_FOR_CONNECTION)
 
 
 @plain
-def leave_connection_queue(s: View, c: Cells, row: int) -> None:
+def leave_connection_queue(s: View, c: Cells, task: Task) -> None:
     """Take a task out of its pool's queue, wherever it is in it."""
-    task, pool = s.tasks[row], s.connection_pools[pool_of(s, row)]
+    pool = s.connection_pools[pool_of(s, task)]
     if task.previous >= 0:
         s.tasks[task.previous].next = task.next
     else:
@@ -75,13 +74,13 @@ def dispatch_connections(s: View, c: Cells, pool_id: int) -> None:
     """Give a pool's idle connections, and those that it can open, to queued tasks."""
     pool = s.connection_pools[pool_id]
     while pool.queued > 0 and s.nodes[pool.node].state == NodeState.UP and (pool.busy < pool.opened or open_connections(s, pool_id, 1) > 0):
-        row = pool.head
-        leave_connection_queue(s, c, row)
+        task = s.tasks[pool.head]
+        leave_connection_queue(s, c, task)
         pool.busy += 1
         pool.busy_area -= c.now
         pool.acquired += 1
-        s.tasks[row].holds_connection = True
-        make_ready(s, c, row, Stage.RUNNABLE)
+        task.holds_connection = True
+        make_ready(s, c, task, Stage.RUNNABLE)
 
 
 @plain
@@ -102,26 +101,24 @@ def open_connections(s: View, pool_id: int, wanted: int) -> int:
 
 
 @plain
-def release_connection(s: View, c: Cells, row: int) -> None:
+def release_connection(s: View, c: Cells, task: Task) -> None:
     """Return a task's connection to its pool."""
-    s.tasks[row].holds_connection = False
-    return_to_pool(s, c, pool_of(s, row))
+    task.holds_connection = False
+    return_to_pool(s, c, pool_of(s, task))
 
 
 @plain
-def keep_or_release_connection(s: View, c: Cells, row: int) -> None:
+def keep_or_release_connection(s: View, c: Cells, task: Task) -> None:
     """After a successful attempt. A task keeps at most one connection."""
-    task = s.tasks[row]
     if s.ops[task.pc].keeps_connection and task.kept_pool < 0:
-        task.kept_pool, task.holds_connection = pool_of(s, row), False
+        task.kept_pool, task.holds_connection = pool_of(s, task), False
     else:
-        release_connection(s, c, row)
+        release_connection(s, c, task)
 
 
 @inline
-def end_transaction(s: View, c: Cells, row: int) -> None:
+def end_transaction(s: View, c: Cells, task: Task) -> None:
     """Return the connection that a task has kept, if any."""
-    task = s.tasks[row]
     pool_id = task.kept_pool
     if pool_id >= 0:
         task.kept_pool = -1
@@ -129,14 +126,14 @@ def end_transaction(s: View, c: Cells, row: int) -> None:
 
 
 @plain
-def abandon_branch(s: View, c: Cells, row: int) -> None:
+def abandon_branch(s: View, c: Cells, task: Task) -> None:
     """Free a branch that will not reach its end. The branches around it then wait forever, so their transactions end too."""
-    inner = row
-    end_transaction(s, c, row)
-    while s.tasks[inner].parent != s.tasks[row].frame and s.tasks[s.tasks[inner].parent].id == s.tasks[inner].parent_id:
+    inner = task.row
+    end_transaction(s, c, task)
+    while s.tasks[inner].parent != task.frame and s.tasks[s.tasks[inner].parent].id == s.tasks[inner].parent_id:
         inner = s.tasks[inner].parent
-        end_transaction(s, c, inner)
-    free_task(s, c, row)
+        end_transaction(s, c, s.tasks[inner])
+    free_task(s, c, task)
 
 
 @plain

@@ -13,6 +13,7 @@ import numpy as np
 from simulator.engine.chance import bits, uniform
 from simulator.parts.jit.inner import inline
 from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Op, Task
 
 DRAW_SHIFT = np.uint64(21)
 """An index has 43 bits, which leaves room for the 64 numbers that a distribution may draw for it."""
@@ -33,15 +34,12 @@ def call_draw(salt: int, draw: int, position: int, repetition: int, attempt: int
 
 
 @inline
-def callee_request_draw(s: View, row: int) -> int:
+def callee_request_draw(task: Task, op: Op) -> int:
     """The `request_draw` of every attempt of the task's current operation."""
-    task = s.tasks[row]
-    op = s.ops[task.pc]
     return call_draw(op.salt, task.request_draw, op.position, task.repetition, 0)
 
 
 @inline
-def health_draw(s: View, row: int, purpose: int) -> float:
+def health_draw(s: View, call: Task, purpose: int) -> float:
     """A uniform number for a call over a link. purpose: 0 for an injected error, 1 and 2 for slow start."""
-    call = s.tasks[row]
     return uniform(s.links[call.link].health_key, 3 * call.draw + purpose)

@@ -13,7 +13,7 @@ from simulator.systems.architecture.kernel.events import make_ready, report_viol
 from simulator.systems.architecture.kernel.feature_records import Pool
 from simulator.systems.architecture.kernel.keep_alive_policy import record_invocation, update_windows
 from simulator.systems.architecture.kernel.layout import AUTOSCALER_INTERVAL, View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 POOL_STRIDE = 1 << 20
 """The `what` of an event about an environment or a function is pool * POOL_STRIDE + its index."""
@@ -28,9 +28,9 @@ def is_at_concurrency_limit(c: Cells, pool: Pool) -> bool:
 
 
 @plain
-def acquire_environment(s: View, c: Cells, row: int, pool_id: int) -> bool:
+def acquire_environment(s: View, c: Cells, call: Task, pool_id: int) -> bool:
     """Give a call an available environment, or start one for it. False if a limit prevents both."""
-    pool, call = s.pools[pool_id], s.tasks[row]
+    pool = s.pools[pool_id]
     function_id = call.key if pool.function_per_key and not pool.bug_mixes_tenants else 0
     environment_id = first_available(s, pool_id, function_id)
     if (environment_id < 0 or s.environments[pool_id, environment_id].calls == 0) and is_at_concurrency_limit(c, pool):
@@ -38,30 +38,30 @@ def acquire_environment(s: View, c: Cells, row: int, pool_id: int) -> bool:
     if environment_id < 0 and (pool.free_environment >= s.environments.shape[1] or not take_scaling_token(c, pool)):
         return False
     if pool.correct_tokens < -1.0:
-        report_violation(s, c, Invariant.SCALING_RATE, row, pool_id)
+        report_violation(s, c, Invariant.SCALING_RATE, call, pool_id)
     if pool.adaptive_keep_alive:
         record_invocation(s, pool_id, function_id, c.now)
     if environment_id < 0:
-        cold_start(s, c, row, pool_id, function_id)
+        cold_start(s, c, call, pool_id, function_id)
         return True
     if not pool.uses_lists:
         drop_top_entry(s, pool_id)
-    assign_call(s, c, row, pool_id, environment_id)
+    assign_call(s, c, call, pool_id, environment_id)
     ready = s.environments[pool_id, environment_id].ready
     if ready > c.now:
         pool.waited += 1
-        set_timer(s, c, row, ready, Stage.COLD_START)
+        set_timer(s, c, call, ready, Stage.COLD_START)
     else:
         pool.warm += 1
         call.timer = -1
-        make_ready(s, c, row, Stage.BEGINNING)
+        make_ready(s, c, call, Stage.BEGINNING)
     return True
 
 
 @plain
-def cold_start(s: View, c: Cells, row: int, pool_id: int, function_id: int) -> None:
+def cold_start(s: View, c: Cells, call: Task, pool_id: int, function_id: int) -> None:
     """Start an environment for a call, which waits until it is ready."""
-    pool, call = s.pools[pool_id], s.tasks[row]
+    pool = s.pools[pool_id]
     pool.cold += 1
     environment_id = create_environment(s, c, pool_id, function_id)
     ready = c.now + laws.whole(laws.demand(pool.start_distribution, s.cold_starts[pool_id], s.recorded, pool.start_key, pool.cold))
@@ -69,16 +69,16 @@ def cold_start(s: View, c: Cells, row: int, pool_id: int, function_id: int) -> N
         ready += pool.init_timeout  # the start is aborted, and repeated as part of the call
         if pool.timeout >= 0:
             call.timeout_at = c.now + pool.init_timeout + pool.timeout
-            call.timeout_timer = -1 if c.bug_timeout_ignores_init else schedule(s, c, call.timeout_at, EventKind.FUNCTION_TIMEOUT, row)
+            call.timeout_timer = -1 if c.bug_timeout_ignores_init else schedule(s, c, call.timeout_at, EventKind.FUNCTION_TIMEOUT, call.row)
     s.environments[pool_id, environment_id].ready = ready
-    assign_call(s, c, row, pool_id, environment_id)
-    set_timer(s, c, row, ready, Stage.COLD_START)
+    assign_call(s, c, call, pool_id, environment_id)
+    set_timer(s, c, call, ready, Stage.COLD_START)
 
 
 @plain
-def assign_call(s: View, c: Cells, row: int, pool_id: int, environment_id: int) -> None:
+def assign_call(s: View, c: Cells, call: Task, pool_id: int, environment_id: int) -> None:
     """Assign a call to an environment, which stays available only if it can take more."""
-    pool, environment, call = s.pools[pool_id], s.environments[pool_id, environment_id], s.tasks[row]
+    pool, environment = s.pools[pool_id], s.environments[pool_id, environment_id]
     if environment.calls == 0:
         if environment.stamp >= 0:
             pool.idle -= 1
@@ -89,52 +89,50 @@ def assign_call(s: View, c: Cells, row: int, pool_id: int, environment_id: int) 
             pool.provisioned_busy_area -= c.now
         c.unreserved_busy += pool.unreserved
         if c.account_limit > 0:
-            check_account_limit(s, c, row, pool_id)
+            check_account_limit(s, c, call, pool_id)
     make_unavailable(s, pool_id, environment_id)
     environment.timer = -1
     environment.calls += 1
     pool.calls += 1
     pool.calls_area -= c.now
     if pool.function_per_key and environment.tenant >= 0 and environment.tenant != call.key:
-        report_violation(s, c, Invariant.TENANT_ISOLATION, row, pool_id)
+        report_violation(s, c, Invariant.TENANT_ISOLATION, call, pool_id)
     environment.tenant = call.key
     call.environment = environment_id
     if environment.calls > pool.concurrency:
-        report_violation(s, c, Invariant.ENVIRONMENT_CONCURRENCY, row, pool_id)
+        report_violation(s, c, Invariant.ENVIRONMENT_CONCURRENCY, call, pool_id)
     if environment.calls < pool.concurrency + c.bug_overcommit:
         make_available(s, c, pool_id, environment_id)
 
 
 @plain
-def check_account_limit(s: View, c: Cells, row: int, pool_id: int) -> None:
+def check_account_limit(s: View, c: Cells, task: Task, pool_id: int) -> None:
     """Report a violation if all functions together have more busy environments than the account allows."""
     busy = 0
     for other_id in range(len(s.pools)):
         busy += s.pools[other_id].busy
     if busy > c.account_limit:
-        report_violation(s, c, Invariant.ACCOUNT_LIMIT, row, pool_id)
+        report_violation(s, c, Invariant.ACCOUNT_LIMIT, task, pool_id)
 
 
 @plain
-def start_function_timeout(s: View, c: Cells, row: int) -> None:
+def start_function_timeout(s: View, c: Cells, call: Task) -> None:
     """Start the timeout of a call whose program begins, unless it already started during the cold start."""
-    call = s.tasks[row]
     timeout = s.pools[s.nodes[call.node].pool].timeout
     if timeout >= 0 and call.timeout_timer < 0:
         if call.timeout_at < 0:
             call.timeout_at = c.now + timeout
-        call.timeout_timer = schedule(s, c, c.now + timeout, EventKind.FUNCTION_TIMEOUT, row)
+        call.timeout_timer = schedule(s, c, c.now + timeout, EventKind.FUNCTION_TIMEOUT, call.row)
 
 
 @plain
-def release_environment(s: View, c: Cells, row: int) -> None:
+def release_environment(s: View, c: Cells, call: Task) -> None:
     """Release the environment of a finished call. After a timeout, an environment that serves one call at a time is shut down."""
-    call = s.tasks[row]
     pool_id, environment_id = s.nodes[call.node].pool, call.environment
     pool, environment = s.pools[pool_id], s.environments[pool_id, environment_id]
     timed_out = 0 <= call.timeout_at <= c.now
     if timed_out and c.now > call.timeout_at:
-        report_violation(s, c, Invariant.FUNCTION_TIMEOUT, row, pool_id)
+        report_violation(s, c, Invariant.FUNCTION_TIMEOUT, call, pool_id)
     call.environment = call.timeout_timer = call.timeout_at = -1
     if pool.adaptive_keep_alive:
         function = s.functions[pool_id, environment.function]

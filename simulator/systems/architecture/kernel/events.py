@@ -25,48 +25,46 @@ def schedule(s: View, c: Cells, time: int, kind: EventKind, what: int) -> int:
 
 
 @inline
-def set_timer(s: View, c: Cells, row: int, time: int, stage: Stage) -> None:
+def set_timer(s: View, c: Cells, task: Task, time: int, stage: Stage) -> None:
     """Put a task into `stage` until `time`, unless something else wakes it earlier. Any earlier timer becomes stale."""
-    task = s.tasks[row]
     task.stage = stage
     task.due = time
-    task.timer = schedule(s, c, time, EventKind.TASK_TIMER, row)
+    task.timer = schedule(s, c, time, EventKind.TASK_TIMER, task.row)
 
 
 @inline
-def make_ready(s: View, c: Cells, row: int, stage: Stage) -> None:
+def make_ready(s: View, c: Cells, task: Task, stage: Stage) -> None:
     """Append a task to the ready list, so that it continues at the current time."""
-    task = s.tasks[row]
     task.stage = stage
     task.next = -1
     if c.last_ready >= 0:
-        s.tasks[c.last_ready].next = row
+        s.tasks[c.last_ready].next = task.row
     else:
-        c.first_ready = row
-    c.last_ready = row
+        c.first_ready = task.row
+    c.last_ready = task.row
 
 
 # Task rows
 
 
 @inline
-def allocate_task(s: View, c: Cells) -> int:
-    """Take a free row and return it. It has a new `id` and an empty path; its other fields are stale."""
+def allocate_task(s: View, c: Cells) -> Task:
+    """Take a free row and return its task. It has a new `id` and an empty path; its other fields are stale."""
     row = c.free_row
     task = s.tasks[row]
     c.free_row = task.next
     c.free_rows -= 1
     c.used_rows = max(c.used_rows, row + 1)
-    task.id = c.next_id
+    task.row, task.id = row, c.next_id
     c.next_id += 1
     clear_path(s, c, task)
-    return row
+    return task
 
 
 @inline
-def init_call(c: Cells, task: Task, row: int) -> None:
+def init_call(c: Cells, task: Task) -> None:
     """Reset the progress of a newly allocated task, and make it a call that is sent now. The caller sets its identity."""
-    task.frame, task.frame_id = row, task.id
+    task.frame, task.frame_id = task.row, task.id
     task.outcome = Outcome.OPEN
     task.sent = c.now
     task.arrived = task.began = task.left = -1
@@ -87,20 +85,18 @@ def copy_task(s: View, row: int, into: int) -> None:
 
 
 @plain
-def free_task(s: View, c: Cells, row: int) -> None:
+def free_task(s: View, c: Cells, task: Task) -> None:
     """Return a task's row to the free list."""
-    task = s.tasks[row]
     task.id = task.timer = -1
     task.stage = Stage.FREE
     task.next = c.free_row
-    c.free_row = row
+    c.free_row = task.row
     c.free_rows += 1
 
 
 @plain
-def is_orphan(s: View, row: int) -> bool:
+def is_orphan(s: View, task: Task) -> bool:
     """Whether the call that a task belongs to has already ended."""
-    task = s.tasks[row]
     frame = s.tasks[task.frame]
     return frame.id != task.frame_id or frame.outcome != Outcome.OPEN
 
@@ -109,10 +105,10 @@ def is_orphan(s: View, row: int) -> bool:
 
 
 @plain
-def report_violation(s: View, c: Cells, invariant: Invariant, row: int, subject: int) -> None:
+def report_violation(s: View, c: Cells, invariant: Invariant, task: Task, subject: int) -> None:
     """Record that a task violated an invariant. Violations are dropped while the table is full."""
     if c.violations < len(s.violations):
-        violation, task = s.violations[c.violations], s.tasks[row]
+        violation = s.violations[c.violations]
         violation.invariant = invariant
         violation.time = c.now
         violation.event = c.event

@@ -18,7 +18,7 @@ from simulator.systems.architecture.kernel.instances import (
     set_cancellable_timer,
 )
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain
@@ -42,15 +42,15 @@ def crash(s: View, c: Cells, node_id: int) -> None:
         if task.id < 0 or task.node != node_id or task.arrived < 0 or (task.frame == row and task.outcome != Outcome.OPEN):
             continue
         if task.awaited_id >= 0 and s.tasks[task.awaited_row].stage == Stage.LOST:
-            discard_lost_call(s, c, task.awaited_row)
+            discard_lost_call(s, c, s.tasks[task.awaited_row])
         task.holds_thread = task.holds_connection = False
         task.timer = task.awaited_id = task.kept_pool = -1
         if task.frame != row:
-            free_task(s, c, row)
+            free_task(s, c, task)
         elif s.endpoints[task.endpoint].recovery != Recovery.NONE:
             task.stage = Stage.SUSPENDED
         else:
-            respond(s, c, row, Outcome.CRASHED)
+            respond(s, c, task, Outcome.CRASHED)
     close_pools(s, c, node_id)
     fill_pools(s, c)
 
@@ -68,13 +68,13 @@ def recover(s: View, c: Cells, node_id: int) -> None:
         if task.id < 0 or task.node != node_id:
             continue
         if task.stage == Stage.SUSPENDED and previous == NodeState.DOWN:
-            restart_durable_call(s, c, row)
+            restart_durable_call(s, c, task)
         elif task.stage == Stage.SUSPENDED:
-            make_ready(s, c, row, Stage.RUNNABLE)
+            make_ready(s, c, task, Stage.RUNNABLE)
         elif task.stage == Stage.WORKING and task.timer < 0:
-            set_cancellable_timer(s, c, row, c.now + task.due, Stage.WORKING)
-    dispatch_cores(s, c, node_id)
-    dispatch_threads(s, c, node_id)
+            set_cancellable_timer(s, c, task, c.now + task.due, Stage.WORKING)
+    dispatch_cores(s, c, node)
+    dispatch_threads(s, c, node)
     fill_pools(s, c)
 
 
@@ -85,18 +85,17 @@ def adopt(s: View, c: Cells, node_id: int) -> None:
         task = s.tasks[row]
         is_left = task.id >= 0 and task.stage == Stage.SUSPENDED and task.component == s.nodes[node_id].component
         if is_left and s.nodes[task.node].phase in (Phase.OFF, Phase.STARTING):
-            end_in_flight(s, row)
+            end_in_flight(s, task)
             if task.load_on_arrival:
-                track_departure(s, c, row)
+                track_departure(s, c, task)
             task.node = node_id
-            restart_durable_call(s, c, row)
-    dispatch_threads(s, c, node_id)
+            restart_durable_call(s, c, task)
+    dispatch_threads(s, c, s.nodes[node_id])
 
 
 @plain
-def restart_durable_call(s: View, c: Cells, row: int) -> None:
+def restart_durable_call(s: View, c: Cells, task: Task) -> None:
     """Continue a durable call after a crash: at the interrupted operation, or at the failure handler of a CALL whose response is lost."""
-    task = s.tasks[row]
     endpoint = s.endpoints[task.endpoint]
     task.since = c.now
     task.repetition = task.attempts = 0
@@ -106,9 +105,9 @@ def restart_durable_call(s: View, c: Cells, row: int) -> None:
         if op.code == Opcode.CALL and op.retry != RetryMode.RETRY_FOREVER and op.otherwise >= 0:
             task.pc = op.otherwise
     if endpoint.thread_use != ThreadUse.NONE and s.nodes[task.node].threads >= 0:
-        queue_for_thread(s, c, row)
+        queue_for_thread(s, c, task)
     else:
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
 
 
 @plain
@@ -139,4 +138,4 @@ def slow(s: View, c: Cells, node_id: int, factor: float) -> None:
             if node.state == NodeState.PAUSED:
                 task.due = laws.whole(task.due * ratio)
             else:
-                set_cancellable_timer(s, c, row, c.now + laws.whole((task.due - c.now) * ratio), Stage.WORKING)
+                set_cancellable_timer(s, c, task, c.now + laws.whole((task.due - c.now) * ratio), Stage.WORKING)

@@ -6,13 +6,12 @@ from simulator.systems.architecture.kernel.connections import client_of
 from simulator.systems.architecture.kernel.enums import NodeState, Outcome, Stage
 from simulator.systems.architecture.kernel.instances import respond
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain
-def handle_function_timeout(s: View, c: Cells, row: int, sequence: int) -> None:
+def handle_function_timeout(s: View, c: Cells, call: Task, sequence: int) -> None:
     """End a call that has reached its timeout, unless the event is stale. Its branches find out later that they are orphans."""
-    call = s.tasks[row]
     if call.timeout_timer != sequence:
         return
     node = s.nodes[call.node]
@@ -20,8 +19,8 @@ def handle_function_timeout(s: View, c: Cells, row: int, sequence: int) -> None:
     if call.stage == Stage.WORKING:
         node.free_cores += 1
         node.busy_area += c.now * (node.state == NodeState.UP)
-    stop_waiting(s, c, row)
+    stop_waiting(s, c, call)
     s.pools[node.pool].timed_out += 1
     if call.link >= 0:  # a background task has no link
-        s.links[call.link].timeouts += not client_of(s, row).hostile
-    respond(s, c, row, Outcome.TIMEOUT)
+        s.links[call.link].timeouts += not client_of(s, call).hostile
+    respond(s, c, call, Outcome.TIMEOUT)

@@ -12,13 +12,12 @@ from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain
-def track_arrival(s: View, row: int) -> None:
+def track_arrival(s: View, call: Task) -> None:
     """Add an admitted call to the load of its instance."""
-    call = s.tasks[row]
     for layer in range(len(s.load_aware_links)):
         if s.links[s.load_aware_links[layer]].target == call.component:
             s.truth[layer, call.node, LOAD] += 1.0
@@ -26,9 +25,8 @@ def track_arrival(s: View, row: int) -> None:
 
 
 @plain
-def track_departure(s: View, c: Cells, row: int) -> None:
+def track_departure(s: View, c: Cells, call: Task) -> None:
     """Remove a finished call from the load of its instance, and run the strategies' `served`."""
-    call = s.tasks[row]
     node, load_on_arrival = s.nodes[call.node], call.load_on_arrival
     call.load_on_arrival = 0
     for layer in range(len(s.load_aware_links)):
@@ -42,9 +40,8 @@ def track_departure(s: View, c: Cells, row: int) -> None:
 
 
 @plain
-def track_work(s: View, c: Cells, row: int) -> None:
+def track_work(s: View, c: Cells, task: Task) -> None:
     """Add a task's work to the core slots of its instance."""
-    task = s.tasks[row]
     node = s.nodes[task.node]
     work = laws.whole(task.demand * node.slowdown)
     if node.state == NodeState.PAUSED:
@@ -54,17 +51,15 @@ def track_work(s: View, c: Cells, row: int) -> None:
 
 
 @plain
-def track_dropped_work(s: View, c: Cells, row: int) -> None:
+def track_dropped_work(s: View, c: Cells, task: Task) -> None:
     """Remove work that was queued and will not start."""
-    task = s.tasks[row]
     node = s.nodes[task.node]
     set_busy_until(s, task.node, remove_work(s.slots, node, c.now, laws.whole(task.demand * node.slowdown)))
 
 
 @plain
-def track_cancelled_work(s: View, c: Cells, row: int) -> None:
+def track_cancelled_work(s: View, c: Cells, task: Task) -> None:
     """Remove the remainder of work that was cancelled while running."""
-    task = s.tasks[row]
     node = s.nodes[task.node]
     set_busy_until(s, task.node, remove_work(s.slots, node, c.now, task.due - c.now + laws.whole(task.later_demand * node.slowdown)))
 

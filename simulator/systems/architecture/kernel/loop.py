@@ -21,7 +21,7 @@ from simulator.systems.architecture.kernel.layout import EVENTS_PER_STEP, SAMPLE
 from simulator.systems.architecture.kernel.operations import execute
 from simulator.systems.architecture.kernel.paths import add_time
 from simulator.systems.architecture.kernel.probes import send_probe
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 from simulator.systems.architecture.kernel.timeouts import open_slot
 
 
@@ -90,43 +90,43 @@ def execute_command(s: View, c: Cells, command: int, target: int, factor: float)
 @inline
 def step_ready_task(s: View, c: Cells) -> None:
     """Take the first task off the ready list and run its next step."""
-    row = c.first_ready
-    task = s.tasks[row]
+    task = s.tasks[c.first_ready]
     c.first_ready = task.next
     if c.first_ready < 0:
         c.last_ready = -1
     stage = task.stage
     task.stage = Stage.BLOCKED  # unless the step sets another stage
     if stage == Stage.RUNNABLE:
-        execute(s, c, row)
+        execute(s, c, task)
     elif stage == Stage.ARRIVING:
-        arrive(s, c, row)
+        arrive(s, c, task)
     elif stage == Stage.BEGINNING:
         c.event = task.event
-        begin(s, c, row)
+        begin(s, c, task)
     elif task.parent < 0:
-        finish_request(s, c, row)
+        finish_request(s, c, task)
     else:
-        receive_response(s, c, row)
+        receive_response(s, c, task)
 
 
 @inline
 def handle_event(s: View, c: Cells, kind: EventKind, what: int, sequence: int) -> None:
     """Dispatch an event from the heap. Stale events are ignored."""
     if kind == EventKind.TASK_TIMER:
-        if s.tasks[what].timer == sequence:
-            handle_task_timer(s, c, what)
+        task = s.tasks[what]
+        if task.timer == sequence:
+            handle_task_timer(s, c, task)
     elif kind == EventKind.NEXT_REQUEST:
         if s.clients[what].closed_users or s.clients[what].timer == sequence:
             send_request(s, c, what)
     elif kind == EventKind.CALL_DELIVERED:
         c.delivered += 1
-        make_ready(s, c, what, Stage.ARRIVING)
+        make_ready(s, c, s.tasks[what], Stage.ARRIVING)
     elif kind == EventKind.RESPONSE_DELIVERED:
         c.delivered += 1
-        make_ready(s, c, what, Stage.RETURNING)
+        make_ready(s, c, s.tasks[what], Stage.RETURNING)
     elif kind == EventKind.WRITE_REPLICATED:
-        apply_replicated_write(s, c, what)
+        apply_replicated_write(s, c, s.tasks[what])
     elif kind == EventKind.KEEP_ALIVE_EXPIRED:
         handle_keep_alive_expiry(s, c, what, sequence)
     elif kind == EventKind.PREWARM:
@@ -138,45 +138,43 @@ def handle_event(s: View, c: Cells, kind: EventKind, what: int, sequence: int) -
     elif kind == EventKind.SCALE_UP:
         scale_up(s, c, what)
     elif kind == EventKind.FUNCTION_TIMEOUT:
-        handle_function_timeout(s, c, what, sequence)
+        handle_function_timeout(s, c, s.tasks[what], sequence)
 
 
 @inline
-def handle_task_timer(s: View, c: Cells, row: int) -> None:
+def handle_task_timer(s: View, c: Cells, task: Task) -> None:
     """Continue a task whose timer has fired. Its stage says what it was waiting for."""
-    task = s.tasks[row]
     c.event = task.event
     if task.stage == Stage.WORKING:
-        finish_work(s, c, row)
+        finish_work(s, c, task)
     elif task.stage == Stage.COLD_START:
         task.timer = -1
-        make_ready(s, c, row, Stage.BEGINNING)
+        make_ready(s, c, task, Stage.BEGINNING)
     elif task.stage == Stage.QUEUED_FOR_ENVIRONMENT:
         drop_first_queued_call(s, c, s.nodes[task.node].pool)
-        throttle_function_call(s, c, row)
+        throttle_function_call(s, c, task)
     elif task.stage == Stage.QUEUED_FOR_CONNECTION:
-        time_out_acquisition(s, c, row)
+        time_out_acquisition(s, c, task)
     elif s.nodes[task.node].state == NodeState.PAUSED:
-        suspend(s, c, row)
+        suspend(s, c, task)
     elif task.stage == Stage.AWAITING_RESPONSE:
-        time_out_attempt(s, c, row)
+        time_out_attempt(s, c, task)
     else:
-        finish_sleep(s, c, row)
+        finish_sleep(s, c, task)
 
 
 @plain
-def finish_sleep(s: View, c: Cells, row: int) -> None:
+def finish_sleep(s: View, c: Cells, task: Task) -> None:
     """Continue a sleeping task. Its current operation says why it slept."""
-    task = s.tasks[row]
     code = s.ops[task.pc].code
     polls = code in (Opcode.AUDIT, Opcode.BEGIN_SAGA)  # these execute again
     if not polls and c.now < task.due:
-        refuse(s, c, row, Outcome.LATE)
+        refuse(s, c, task, Outcome.LATE)
     elif polls or code in (Opcode.SLEEP, Opcode.RATE_LIMIT, Opcode.FLUSH, Opcode.CONNECT):
         task.timer = -1
         add_time(s, c, task, task.component, TimeUse.WAITING, c.now - task.since)
         if not polls:
             task.pc += 1
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
     else:
-        finish_backoff(s, c, row)
+        finish_backoff(s, c, task)

@@ -1,17 +1,16 @@
 """Network delay and message loss."""
 
 from simulator.engine.chance import uniform
-from simulator.parts.jit.inner import plain
+from simulator.parts.jit.inner import inline
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.enums import Undelivered
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
-@plain
-def transmit(s: View, c: Cells, row: int, source: int, target: int, is_response: bool) -> int:
+@inline
+def transmit(s: View, c: Cells, call: Task, source: int, target: int, is_response: bool) -> int:
     """Count a message of a call between two nodes, and return its delay, or a negative Undelivered. The caller schedules the delivery."""
-    call = s.tasks[row]
     link, draw = s.links[call.link], 2 * call.draw + is_response
     delay = 0
     if link.delay_distribution != laws.NO_DELAY:

@@ -28,20 +28,19 @@ from simulator.systems.architecture.kernel.instances import draw_duration, fail,
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.paths import take_over_path
 from simulator.systems.architecture.kernel.rate_limits import apply_rate_limit
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 from simulator.systems.architecture.kernel.side_effects import apply_effect, audit, begin_saga, end_saga, undo_effect
 from simulator.systems.architecture.kernel.threats import execute_threat
 
 
 @plain
-def execute(s: View, c: Cells, row: int) -> None:
+def execute(s: View, c: Cells, task: Task) -> None:
     """Execute the task's current operation. Each handler advances `pc` and makes the task ready, or leaves it waiting."""
-    task = s.tasks[row]
     c.event = task.event
-    if task.frame != row and is_orphan(s, row):
+    if task.frame != task.row and is_orphan(s, task):
         if task.holds_connection:
-            release_connection(s, c, row)
-        abandon_branch(s, c, row)
+            release_connection(s, c, task)
+        abandon_branch(s, c, task)
         return
     if s.nodes[task.node].state == NodeState.PAUSED:
         task.stage = Stage.SUSPENDED
@@ -49,52 +48,51 @@ def execute(s: View, c: Cells, row: int) -> None:
     op = s.ops[task.pc]
     code = op.code
     if code == Opcode.WORK:
-        request_core(s, c, row)
+        request_core(s, c, task, op)
     elif code == Opcode.CALL:
-        start_call(s, c, row)
+        start_call(s, c, task, op)
     elif code == Opcode.FORK:
-        fork(s, c, row)
+        fork(s, c, task)
     elif code == Opcode.JOIN:
-        join(s, c, row)
+        join(s, c, task)
     elif code == Opcode.RETURN:
-        fails = s.nodes[task.node].error_share > 0.0 and inject_error(s, row, True)
-        respond(s, c, row, Outcome.FAILED if fails else Outcome.OK)
+        fails = s.nodes[task.node].error_share > 0.0 and inject_error(s, task, True)
+        respond(s, c, task, Outcome.FAILED if fails else Outcome.OK)
     elif code == Opcode.FAIL and (op.probability >= 1.0 or uniform(op.key, task.draw) < op.probability):
-        count_error(s, row)
-        fail(s, c, row, Outcome.FAILED)
+        count_error(s, task)
+        fail(s, c, task, Outcome.FAILED)
     elif code == Opcode.CACHE_GET:
-        cache_get(s, c, row)
+        cache_get(s, c, task)
     elif code == Opcode.RATE_LIMIT:
-        apply_rate_limit(s, c, row)
+        apply_rate_limit(s, c, task)
     elif code == Opcode.AUDIT:
-        audit(s, c, row)
+        audit(s, c, task)
     elif code == Opcode.BEGIN_SAGA:
-        begin_saga(s, c, row)
+        begin_saga(s, c, task)
     elif code == Opcode.JUMP:
         task.pc = op.target
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
     elif code == Opcode.SLEEP:
-        sleep(s, c, row)
+        sleep(s, c, task)
     elif code == Opcode.FLUSH:
-        flush(s, c, row)
+        flush(s, c, task)
     elif code == Opcode.CONNECT:
-        connect(s, c, row)
+        connect(s, c, task)
     elif Opcode.SHED_LOAD <= code <= Opcode.AUTHENTICATE:
-        execute_gateway_check(s, c, row, code)
+        execute_gateway_check(s, c, task, code)
     elif Opcode.ROUTE <= code <= Opcode.REPEAT:
-        execute_branch(s, c, row, code)
+        execute_branch(s, c, task, code)
     elif Opcode.RANDOM_BRANCH <= code <= Opcode.CHECK_TOKEN:
-        execute_threat(s, c, row, code)
+        execute_threat(s, c, task, code)
     else:
-        execute_immediate(s, c, row, code)
+        execute_immediate(s, c, task, code)
         task.pc += 1
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
 
 
 @plain
-def execute_immediate(s: View, c: Cells, row: int, code: Opcode) -> None:
+def execute_immediate(s: View, c: Cells, task: Task, code: Opcode) -> None:
     """Execute an operation that takes no time and does not affect control flow. A FAIL that was not drawn does nothing."""
-    task = s.tasks[row]
     if code == Opcode.CACHE_PUT:
         cache_put(s, c, s.nodes[task.node].cache, task.key, task.version_read)
     elif code == Opcode.CACHE_INVALIDATE and s.ops[task.pc].flag:
@@ -104,50 +102,48 @@ def execute_immediate(s: View, c: Cells, row: int, code: Opcode) -> None:
     elif code == Opcode.READ:
         task.version_read = max(s.versions[task.node, task.key], task.component)  # see VERSION_STRIDE
     elif code == Opcode.WRITE:
-        write(s, c, row)
+        write(s, c, task)
     elif code == Opcode.APPLY_EFFECT:
-        apply_effect(s, c, row)
+        apply_effect(s, c, task)
     elif code == Opcode.UNDO_EFFECT:
-        undo_effect(s, row)
+        undo_effect(s, task)
     elif code == Opcode.SPAWN and (task.must_refresh or not s.ops[task.pc].operand):
         task.must_refresh = False
-        spawn(s, c, row)
+        spawn(s, c, task)
     elif code == Opcode.END_SAGA:
-        end_saga(s, row)
+        end_saga(s, task)
     elif code == Opcode.DEAD_LETTER:
         task.dead_letter = True
-    elif code == Opcode.RELEASE and task.kept_pool == pool_of(s, row):
-        end_transaction(s, c, row)
+    elif code == Opcode.RELEASE and task.kept_pool == pool_of(s, task):
+        end_transaction(s, c, task)
 
 
 @plain
-def sleep(s: View, c: Cells, row: int) -> None:
+def sleep(s: View, c: Cells, task: Task) -> None:
     """Let time pass without occupying a core."""
-    task = s.tasks[row]
     op = s.ops[task.pc]
-    end = c.now + laws.whole(draw_duration(s, row))
+    end = c.now + laws.whole(draw_duration(s, task, op))
     task.since = c.now
     if op.flag:
-        set_timer(s, c, row, end, Stage.SLEEPING)
+        set_timer(s, c, task, end, Stage.SLEEPING)
     else:
-        set_cancellable_timer(s, c, row, end, Stage.SLEEPING)
+        set_cancellable_timer(s, c, task, end, Stage.SLEEPING)
 
 
 @plain
-def fork(s: View, c: Cells, row: int) -> None:
+def fork(s: View, c: Cells, task: Task) -> None:
     """Start parallel branches. The task stays blocked until all have joined."""
-    task = s.tasks[row]
     op = s.ops[task.pc]
     task.open_branches = op.count
     task.false_votes = task.true_votes = 0
     for index in range(op.count):
-        branch_row = allocate_task(s, c)
-        branch_id = s.tasks[branch_row].id
-        copy_task(s, row, branch_row)
-        branch = s.tasks[branch_row]  # after copy_task, which replaces the object in interpreted code
-        branch.id = branch_id
+        branch = allocate_task(s, c)
+        branch_row, branch_id = branch.row, branch.id
+        copy_task(s, task.row, branch_row)
+        branch = s.tasks[branch_row]  # copy_task replaces the object in interpreted code
+        branch.row, branch.id = branch_row, branch_id
         branch.path_length = 0
-        branch.parent, branch.parent_id = row, task.id
+        branch.parent, branch.parent_id = task.row, task.id
         branch.pc = s.branches[op.operand + index]
         branch.repetition = branch.attempts = branch.open_branches = 0
         branch.holds_thread = branch.in_flight = branch.single_flight = False
@@ -155,13 +151,12 @@ def fork(s: View, c: Cells, row: int) -> None:
         if task.repetition > 0:
             branch.draw = derive_draw(op.salt, task.draw, task.repetition)
             branch.request_draw = derive_draw(op.salt, task.request_draw, task.repetition)
-        make_ready(s, c, branch_row, Stage.RUNNABLE)
+        make_ready(s, c, branch, Stage.RUNNABLE)
 
 
 @plain
-def join(s: View, c: Cells, row: int) -> None:
+def join(s: View, c: Cells, branch: Task) -> None:
     """End a branch. After the last one the parent continues, and takes over that branch's critical path."""
-    branch = s.tasks[row]
     parent = s.tasks[branch.parent]
     parent.open_branches -= 1
     if branch.version_read >= 0:
@@ -172,19 +167,18 @@ def join(s: View, c: Cells, row: int) -> None:
         take_over_path(s, c, parent, branch)
         parent.pc += 1
         parent.event = branch.event
-        make_ready(s, c, branch.parent, Stage.RUNNABLE)
-    end_transaction(s, c, row)
-    free_task(s, c, row)
+        make_ready(s, c, parent, Stage.RUNNABLE)
+    end_transaction(s, c, branch)
+    free_task(s, c, branch)
 
 
 @plain
-def spawn(s: View, c: Cells, row: int) -> None:
+def spawn(s: View, c: Cells, task: Task) -> None:
     """Start a background task on the same instance, such as the delivery of a message. It is independent of the task that spawns it."""
-    child_row = allocate_task(s, c)
-    task, child = s.tasks[row], s.tasks[child_row]
+    child = allocate_task(s, c)
     op = s.ops[task.pc]
-    init_call(c, child, child_row)
-    child.request = task.request
+    init_call(c, child)
+    child.request, child.client = task.request, task.client
     child.request_type = -1
     child.key = task.key
     child.source = task.source
@@ -203,4 +197,4 @@ def spawn(s: View, c: Cells, row: int) -> None:
     child.version_written = task.version_written
     child.version_read = task.version_read
     s.nodes[task.node].accepted += s.endpoints[op.endpoint].delivers_message
-    make_ready(s, c, child_row, Stage.ARRIVING)
+    make_ready(s, c, child, Stage.ARRIVING)

@@ -13,7 +13,7 @@ from simulator.systems.architecture.kernel.feature_records import Bucket, RateLi
 from simulator.systems.architecture.kernel.instances import refuse
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
 from simulator.systems.architecture.kernel.paths import sum_time
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain
@@ -25,12 +25,11 @@ def excess_after_request(limiter: RateLimiter, bucket: Bucket, now_ms: int) -> i
 
 
 @plain
-def apply_rate_limit(s: View, c: Cells, row: int) -> None:
+def apply_rate_limit(s: View, c: Cells, task: Task) -> None:
     """Execute a RATE_LIMIT: the task continues, is delayed or is refused."""
-    task = s.tasks[row]
     limiter_id, now_ms = s.ops[task.pc].operand, c.now // MS
     limiter = s.rate_limiters[limiter_id]
-    source = task.key if limiter.by_key else address_of(s, row)
+    source = task.key if limiter.by_key else address_of(s, task)
     if source == ANONYMOUS and not limiter.by_key:  # each anonymous request is the first from its address
         s.buckets[limiter_id + limiter.shared_bucket * len(s.rate_limiters), ANONYMOUS].updated_ms = -1
     bucket = s.buckets[limiter_id, 0 if limiter.shared_bucket else source]
@@ -41,16 +40,16 @@ def apply_rate_limit(s: View, c: Cells, row: int) -> None:
         if own_excess <= limiter.burst:
             own_bucket.updated_ms, own_bucket.excess = now_ms, own_excess
             if excess > limiter.burst:
-                report_violation(s, c, Invariant.FAIR_RATE_LIMIT, row, limiter_id)
+                report_violation(s, c, Invariant.FAIR_RATE_LIMIT, task, limiter_id)
     if excess > limiter.burst:
         if sum_time(s, task, task.component, TimeUse.WORK) > 0:
-            report_violation(s, c, Invariant.CHEAP_REFUSALS, row, limiter_id)
-        refuse(s, c, row, Outcome.LIMITED)
+            report_violation(s, c, Invariant.CHEAP_REFUSALS, task, limiter_id)
+        refuse(s, c, task, Outcome.LIMITED)
         return
     bucket.updated_ms, bucket.excess = now_ms, excess
     if limiter.delay_above < 0 or excess <= limiter.delay_above:
         task.pc += 1
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
     else:
         task.since = c.now
-        set_timer(s, c, row, c.now + (excess - limiter.delay_above) * S // limiter.rate, Stage.SLEEPING)
+        set_timer(s, c, task, c.now + (excess - limiter.delay_above) * S // limiter.rate, Stage.SLEEPING)

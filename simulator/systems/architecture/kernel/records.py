@@ -78,8 +78,10 @@ class Task(Record):
     """
 
     # Identity
+    row: int = 0  # its index of `tasks`
     id: int = -1  # unique, also among earlier users of the row; -1: the row is free
     request: int = 0  # number of the request: its index at its client * number of clients + the client
+    client: int = 0  # that sent it
     request_type: int = 0  # index of `request_types`; -1: a background task, for which no client waits
     draw: int = 0  # index of the random draws that belong to this attempt (draws.py)
     request_draw: int = 0  # and of those that every retry repeats
@@ -364,6 +366,8 @@ class Client(Record):
     last_expired: int = -1  # the latest logged request that reached its timeout
     keys: int = 0  # number of data items
     skew: float = 0.0  # Zipf exponent of their popularity
+    zipf_low: float = 0.0  # `zipf_areas` of both
+    zipf_high: float = 0.0
     users: int = 0  # 0: every request comes from a new user
     first_address: int = 0  # of its first user
     audit_endpoint: int = -1  # checks the atomicity of each request's side effects; -1: none

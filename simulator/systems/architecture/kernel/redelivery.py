@@ -8,13 +8,12 @@ from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.enums import Outcome, Stage
 from simulator.systems.architecture.kernel.events import make_ready, set_timer
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain
-def redeliver(s: View, c: Cells, row: int, outcome: Outcome) -> None:
+def redeliver(s: View, c: Cells, task: Task, outcome: Outcome) -> None:
     """After a failed delivery, schedule the next one or continue at the dead-letter handler."""
-    task = s.tasks[row]
     op = s.ops[task.pc]
     policy = s.redelivery_policies[op.operand]
     if outcome in (Outcome.FAILED, Outcome.TIMEOUT, Outcome.LATE):
@@ -24,7 +23,7 @@ def redeliver(s: View, c: Cells, row: int, outcome: Outcome) -> None:
         backoff = min(policy.max_throttle_backoff, policy.throttle_backoff << min(task.attempts - task.delivery_errors - 1, 20))
     if task.delivery_errors > policy.max_retries or c.now + backoff - task.sent > policy.max_age:
         task.pc, task.repetition = op.otherwise, 0
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
     else:
         task.since = c.now
-        set_timer(s, c, row, c.now + backoff, Stage.SLEEPING)
+        set_timer(s, c, task, c.now + backoff, Stage.SLEEPING)

@@ -3,6 +3,7 @@
 from simulator.engine.chance import below
 from simulator.parts.jit.inner import inline, plain
 from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Op, Task
 
 
 @plain
@@ -22,33 +23,29 @@ def deal_sample(s: View, type_id: int) -> int:
 
 
 @inline
-def sample_row(s: View, row: int) -> int:
+def sample_row(task: Task, op: Op) -> int:
     """The index of `samples` for the task's sample and its current operation, which must have samples."""
-    task = s.tasks[row]
-    op = s.ops[task.pc]
     return op.samples + task.sample % op.sample_count
 
 
 @inline
-def calls_in_sample(s: View, row: int) -> int:
+def calls_in_sample(s: View, task: Task, op: Op) -> int:
     """How often the task's sample makes the current CALL; 1 if that has no counts."""
-    if s.ops[s.tasks[row].pc].samples < 0:
+    if op.samples < 0:
         return 1
-    at = sample_row(s, row)
+    at = sample_row(task, op)
     return int(s.samples[at + 1] - s.samples[at])
 
 
-@plain
-def callee_sample(s: View, row: int, draw: int) -> int:
+@inline
+def callee_sample(s: View, task: Task, op: Op, draw: int) -> int:
     """The sample for every attempt of the current CALL. A caller without samples, such as a load balancer, passes on its own.
 
     A call that names none of the callee's samples gets a random one.
     """
-    task = s.tasks[row]
-    op = s.ops[task.pc]
     sample, available = -1, s.endpoints[op.endpoint].sample_count
     if op.samples >= 0:
-        sample = int(s.samples[sample_row(s, row)]) + task.repetition % calls_in_sample(s, row)
+        sample = int(s.samples[sample_row(task, op)]) + task.repetition % calls_in_sample(s, task, op)
     elif s.endpoints[task.endpoint].sample_count == 0:
         sample = task.sample
     if available > 0 and (sample < 0 or sample >= available):

@@ -6,7 +6,7 @@ from simulator.systems.architecture.kernel.events import make_ready, report_viol
 from simulator.systems.architecture.kernel.feature_records import SideEffect
 from simulator.systems.architecture.kernel.instances import fail
 from simulator.systems.architecture.kernel.layout import View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 SAGA_POLL_INTERVAL = 100_000_000
 """A duplicate request checks this often whether the running saga has ended."""
@@ -30,9 +30,8 @@ def duplicates_of(history: SideEffect) -> int:
 
 
 @plain
-def apply_effect(s: View, c: Cells, row: int) -> None:
+def apply_effect(s: View, c: Cells, task: Task) -> None:
     """Apply a side effect. An idempotent service skips one that it has already applied or undone, for as long as it remembers that."""
-    task = s.tasks[row]
     op = s.ops[task.pc]
     history = history_of(s, op.operand, task.request)
     if history.request != task.request:
@@ -43,13 +42,12 @@ def apply_effect(s: View, c: Cells, row: int) -> None:
     history.started = c.now
     if history.applied - history.undone > 1:
         s.duplicates[op.operand] += 1
-        report_violation(s, c, Invariant.AT_MOST_ONCE, row, op.operand)
+        report_violation(s, c, Invariant.AT_MOST_ONCE, task, op.operand)
 
 
 @plain
-def undo_effect(s: View, row: int) -> None:
+def undo_effect(s: View, task: Task) -> None:
     """Compensate a side effect. If it has not been applied yet, an idempotent service will not apply it later."""
-    task = s.tasks[row]
     effect = s.ops[task.pc].operand
     history = history_of(s, effect, task.request)
     if history.request == task.request:
@@ -58,34 +56,32 @@ def undo_effect(s: View, row: int) -> None:
 
 
 @plain
-def begin_saga(s: View, c: Cells, row: int) -> None:
+def begin_saga(s: View, c: Cells, task: Task) -> None:
     """Begin a saga. A duplicate request waits for the saga that is already running, and gets its result."""
-    task = s.tasks[row]
     op = s.ops[task.pc]
     saga = history_of(s, op.operand, task.request)
     if saga.request != task.request:
         task.pc += 1
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
     elif saga.applied:
         task.pc = op.otherwise
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
     elif saga.undone:
-        fail(s, c, row, Outcome.FAILED)
+        fail(s, c, task, Outcome.FAILED)
     elif not saga.started:
         saga.started = 1
         task.pc += 1
-        make_ready(s, c, row, Stage.RUNNABLE)
+        make_ready(s, c, task, Stage.RUNNABLE)
     elif c.now < task.deadline:
         task.since = c.now
-        set_timer(s, c, row, min(c.now + SAGA_POLL_INTERVAL, task.deadline), Stage.SLEEPING)
+        set_timer(s, c, task, min(c.now + SAGA_POLL_INTERVAL, task.deadline), Stage.SLEEPING)
     else:
-        fail(s, c, row, Outcome.LATE)
+        fail(s, c, task, Outcome.LATE)
 
 
 @plain
-def end_saga(s: View, row: int) -> None:
+def end_saga(s: View, task: Task) -> None:
     """Record that a saga has committed or has been compensated."""
-    task = s.tasks[row]
     op = s.ops[task.pc]
     saga = history_of(s, op.operand, task.request)
     if saga.request == task.request:
@@ -94,14 +90,13 @@ def end_saga(s: View, row: int) -> None:
 
 
 @plain
-def audit(s: View, c: Cells, row: int) -> None:
+def audit(s: View, c: Cells, task: Task) -> None:
     """Check that all or none of a group of side effects are applied, once the system has been healthy for long enough."""
-    task = s.tasks[row]
     op = s.ops[task.pc]
     due = max(task.sent, c.last_action) + op.duration
     if c.degraded or c.now < due:
         task.since = c.now
-        set_timer(s, c, row, max(due, c.now + op.duration), Stage.SLEEPING)
+        set_timer(s, c, task, max(due, c.now + op.duration), Stage.SLEEPING)
         return
     applied = 0
     for effect in range(op.operand, op.operand + op.count):
@@ -111,6 +106,6 @@ def audit(s: View, c: Cells, row: int) -> None:
             break
         applied += history.applied > history.undone
     if 0 < applied < op.count:
-        report_violation(s, c, Invariant.ATOMICITY, row, op.operand)
+        report_violation(s, c, Invariant.ATOMICITY, task, op.operand)
     task.pc += 1
-    make_ready(s, c, row, Stage.RUNNABLE)
+    make_ready(s, c, task, Stage.RUNNABLE)

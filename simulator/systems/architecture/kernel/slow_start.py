@@ -7,23 +7,23 @@ start works with every strategy, including those that know no weights.
 from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.draws import health_draw
 from simulator.systems.architecture.kernel.layout import View
+from simulator.systems.architecture.kernel.records import Task
 
 MIN_WEIGHT = 0.1
 """Envoy's default for `min_weight_percent`."""
 
 
 @plain
-def keep_or_divert(s: View, attempt_row: int, picked: int) -> int:
+def keep_or_divert(s: View, attempt: Task, picked: int) -> int:
     """The node that gets an attempt for which the strategy has picked one of at least two."""
-    attempt = s.tasks[attempt_row]
-    if health_draw(s, attempt_row, 1) < ramp_weight(s, attempt.link, picked):
+    if health_draw(s, attempt, 1) < ramp_weight(s, attempt.link, picked):
         return picked
     component, total = s.components[attempt.component], 0.0
     for index in range(component.eligible_count):
         node_id = component.first_node + s.eligible[attempt.component, index]
         if node_id != picked:
             total += ramp_weight(s, attempt.link, node_id)
-    remaining, chosen = total * health_draw(s, attempt_row, 2), picked
+    remaining, chosen = total * health_draw(s, attempt, 2), picked
     for index in range(component.eligible_count):
         node_id = component.first_node + s.eligible[attempt.component, index]
         if node_id != picked and remaining >= 0.0:

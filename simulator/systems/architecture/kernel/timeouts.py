@@ -13,22 +13,21 @@ from simulator.parts.jit.priority_queues import heap_push
 from simulator.systems.architecture.kernel.enums import EventKind, Stage
 from simulator.systems.architecture.kernel.events import next_sequence, set_timer
 from simulator.systems.architecture.kernel.layout import SLOT_BITS, TIMEOUT_BLOCK, WHEEL_SLOTS, View
-from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 FIRST = 0
 """The sequence number of a slot's event, which precedes all other events of its time."""
 
 
 @inline
-def set_timeout(s: View, c: Cells, row: int, time: int) -> None:
+def set_timeout(s: View, c: Cells, task: Task, time: int) -> None:
     """Let a task wait for a response until `time`."""
     interval = time >> SLOT_BITS
     if not 0 < interval - (c.now >> SLOT_BITS) < WHEEL_SLOTS:
-        set_timer(s, c, row, time, Stage.AWAITING_RESPONSE)
+        set_timer(s, c, task, time, Stage.AWAITING_RESPONSE)
         return
-    task = s.tasks[row]
     task.stage, task.due, task.timer = Stage.AWAITING_RESPONSE, time, next_sequence(c)
-    add_timeout(s, c, interval << SLOT_BITS, time, task.timer, row)
+    add_timeout(s, c, interval << SLOT_BITS, time, task.timer, task.row)
 
 
 @inline

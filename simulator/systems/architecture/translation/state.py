@@ -13,7 +13,7 @@ from simulator.parts.jit.tables import Floats, Ints, Table, new_grid, new_table,
 from simulator.parts.load import laws
 from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
-from simulator.parts.load.workload import THINKING
+from simulator.parts.load.workload import THINKING, zipf_areas
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES, NodeState, Phase
 from simulator.systems.architecture.kernel.feature_records import Bucket, Connection, CoreSlot, PathEntry, SideEffect, Timeout, Violation
@@ -378,6 +378,7 @@ def _client(program: Program, seed: int, client_id: int, part: Clients) -> Clien
         item_key=key(seed, f"key_key/{part.name}"),
         draw_key=key(seed, f"draw_key/{part.name}"),
     )
+    client.zipf_low, client.zipf_high = zipf_areas(part.things, part.skew)
     if part.arrivals.law == "closed":
         client.closed_users, client.think = part.arrivals.clients, part.arrivals.think_ms * MS
         client.think_law, client.think_key = THINKING.index(part.arrivals.think), key(seed, f"think/{part.name}")
