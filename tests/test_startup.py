@@ -75,6 +75,15 @@ def test_help_needs_no_settings(name):
     assert f"usage: distviz {name}" in output and not systems_in(modules) and not modules & {*SERVER_ONLY, "numpy", "django"}
 
 
+def test_a_stress_test_loads_only_its_proxy():
+    example = ROOT / "simulator/terminal/example"
+    files = "--proxy-config", example / "nginx.conf", "--recording", example / "access.log.gz"
+    _output, modules = command("stress", *files, "--tests", "none", "--seeds", 2, "--jobs", 1)
+    assert systems_in(modules) == {"load_balancer"}
+    assert {name.split(".")[3] for name in modules if name.startswith("simulator.importers.") and name.endswith(".product")} == {"nginx"}
+    assert not modules & {*SERVER_ONLY, "yaml", "simulator.importers.compose", "simulator.importers.kubernetes"}
+
+
 def test_standalone_commands_are_those_that_django_finds():
     assert {name for name, app in get_commands().items() if app == "simulator.terminal"} == set(commands.STANDALONE)
 

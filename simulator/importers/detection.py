@@ -6,9 +6,9 @@ from typing import BinaryIO, Literal, NamedTuple
 
 from simulator.importers import archives, otlp_wire, proxies, trace_signs
 from simulator.importers.compression import peek
-from simulator.importers.kubernetes.manifests import WORKLOADS
 from simulator.importers.logs.lines import CHUNK, decode_head
 from simulator.importers.unsupported import KINDS, unsupported_kind
+from simulator.importers.workload_kinds import WORKLOADS
 from simulator.scenarios.mistake import Mistake
 
 Kind = Literal["traces", "compose", "kubernetes"]

@@ -257,7 +257,7 @@ def _name_strategy(options: Options) -> str | None:
     """Today's, which may be given as a proxy's directive."""
     from simulator.inputs.proxy_terms import strategy_for
 
-    directive = strategy_for(options.today_strategy or "")
+    directive = strategy_for(options.today_strategy) if options.today_strategy else None  # it loads every product
     return str(directive["name"]) if directive else options.today_strategy or None
 
 

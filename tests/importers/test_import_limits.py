@@ -8,9 +8,9 @@ from contextlib import suppress
 
 import pytest
 
-from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.variables import interpolated
 from simulator.importers.traces import limits
+from simulator.importers.yaml_files.expansion import Budget
 from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported, outcome
 from tests.importers.traces.written import EPOCH_US

@@ -1,6 +1,6 @@
 """Compose importer: reads a Compose file into components and links, and builds a scenario from them.
 
-1. document.py loads the YAML, and services.py resolves merging, `extends` and variables. loader.py and expansion.py bound the expanded
+1. document.py loads the YAML, and services.py resolves merging, `extends` and variables. importers/yaml_files bounds the expanded
    size, because a short file can describe a huge one.
 2. naming.py classifies each service and sizes.py reads its replicas and limits. links.py infers dependencies, also from host names in
    settings (addresses.py, references.py), and traefik.py reads routes. The result is a Composition (composition.py).

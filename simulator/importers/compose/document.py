@@ -4,10 +4,10 @@ import re
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.compose.expansion import Budget
-from simulator.importers.compose.loader import Loader
-from simulator.importers.compose.syntax import explain_cause, refusing_invalid
 from simulator.importers.logs.lines import Limits, decoded
+from simulator.importers.yaml_files.expansion import Budget
+from simulator.importers.yaml_files.loader import Loader
+from simulator.importers.yaml_files.syntax import explain_cause, refusing_invalid
 
 LIMITS = Limits(max_bytes=256 << 10, max_text_bytes=256 << 10, max_ratio=2000)
 _PASTED = re.compile(r"^```.*$", re.M)

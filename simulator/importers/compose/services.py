@@ -5,11 +5,11 @@ import re
 from collections.abc import Mapping
 
 from simulator.engine.words import N_
-from simulator.importers.compose.expansion import Budget
-from simulator.importers.compose.loader import ReplacingList, ReplacingMapping
 from simulator.importers.compose.variables import interpolated
 from simulator.importers.diagram.common import name_list, shortened
 from simulator.importers.report.fields import tracked
+from simulator.importers.yaml_files.expansion import Budget
+from simulator.importers.yaml_files.loader import ReplacingList, ReplacingMapping
 from simulator.scenarios.mistake import Mistake, Phrase
 
 Service = dict[str, object]

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Mapping
 
-from simulator.importers.compose.expansion import MAX_DEPTH, Budget, too_deep
+from simulator.importers.yaml_files.expansion import MAX_DEPTH, Budget, too_deep
 
 _VARIABLE = re.compile(r"\$(?:(?P<dollar>\$)|(?P<bare>[A-Za-z_]\w*)|\{(?P<name>[A-Za-z_]\w*)(?P<how>:?[-?+])?)", re.A)
 _LITERAL = re.compile(r".[^$}]*", re.S)

@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import NotRequired, TypedDict
 
 from simulator.engine.clock import MS, S
-from simulator.systems.architecture.options.names import valid_name
 
 Json = dict[str, object]
 Sentence = tuple[str, Mapping[str, object]]
@@ -61,6 +60,8 @@ class Names:
 
     def component(self, name: str) -> str:
         """A unique component name. It is `name` as typed, unless that is taken or not valid."""
+        from simulator.systems.architecture.options.names import valid_name  # it loads that system, which a proxy does not need
+
         found = valid_name(name, self._taken)
         self._taken.add(found)
         return found

@@ -6,7 +6,6 @@ from dataclasses import replace
 from simulator.engine.words import N_
 from simulator.importers.compose.companions import with_companions
 from simulator.importers.compose.composition import Composition
-from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.references import outside_remarks
 from simulator.importers.diagram.common import name_list
 from simulator.importers.kubernetes.cluster import Cluster
@@ -18,6 +17,7 @@ from simulator.importers.kubernetes.scaling import within_limits
 from simulator.importers.kubernetes.skipped import possible_workloads
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import remark
+from simulator.importers.yaml_files.expansion import Budget
 from simulator.scenarios.mistake import Phrase
 
 

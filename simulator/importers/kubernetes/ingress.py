@@ -7,7 +7,6 @@ from dataclasses import replace
 from itertools import chain
 
 from simulator.importers.compose.composition import NO_POLICY, Exposure, Policy, Route
-from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.rules import Rule, routes_of
 from simulator.importers.compose.tools import is_evident_tool
 from simulator.importers.diagram.common import rounded
@@ -20,6 +19,7 @@ from simulator.importers.kubernetes.manifests import Manifest, entries, mapping,
 from simulator.importers.kubernetes.route_rules import Outcomes, RouteRule, Routes, retries_of
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import mark, mark_whole, remark, take
+from simulator.importers.yaml_files.expansion import Budget
 
 _CONTROLLER = re.compile(r"ingress-nginx/controller|nginx-ingress|haproxy-ingress|kubernetes-ingress|(?:^|/)traefik(?:[:@]|$)")
 _PRODUCT = re.compile(r"nginx|traefik|haproxy|kong|contour|istio|apisix|\b(?:alb|gce)\b")

@@ -5,10 +5,11 @@ from collections.abc import Iterator
 
 from simulator.importers.compose.settings import annotation_reason
 from simulator.importers.kubernetes import gateway_api
-from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest
+from simulator.importers.kubernetes.manifests import Manifest
 from simulator.importers.kubernetes.skipped import is_for_monitoring
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import HARMLESS, OTHERS, Treatment, findings, harmless, mark_whole, treated, unless
+from simulator.importers.workload_kinds import WORKLOADS
 
 _METADATA: Treatment = {"annotations": {OTHERS: annotation_reason}, OTHERS: HARMLESS}
 _CONTAINER: Treatment = {

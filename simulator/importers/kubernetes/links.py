@@ -11,7 +11,6 @@ from itertools import chain
 
 from simulator.importers.compose.addresses import command_text, is_address_setting, settings_in_file
 from simulator.importers.compose.composition import Component, Exposure, Link
-from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.naming import corrected
 from simulator.importers.compose.references import Reference, References, links_from, references_in
 from simulator.importers.compose.settings import command_reason, mark_setting, remark_setting, setting_reason
@@ -21,6 +20,7 @@ from simulator.importers.kubernetes.cluster import Cluster
 from simulator.importers.kubernetes.manifests import Manifest, entries, field, mapping, string
 from simulator.importers.kubernetes.workloads import Workload
 from simulator.importers.report.fields import HARMLESS, mark, mark_whole, remark
+from simulator.importers.yaml_files.expansion import Budget
 
 _VARIABLE = re.compile(r"\$[({]([\w.-]{1,253})[)}]", re.A)
 _UPSTREAM, _URL_HOST = re.compile(r"\bupstream[ \t]{1,9}([\w.-]{1,99})\s{0,9}\{"), re.compile(r"\b\w{1,9}://([\w.-]{1,99})")

@@ -8,26 +8,15 @@ from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.importers.compose.document import parsed
-from simulator.importers.compose.expansion import Budget
 from simulator.importers.diagram.common import Json, name_list, shortened
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import field, mark, tracked
+from simulator.importers.workload_kinds import WORKLOADS
+from simulator.importers.yaml_files.expansion import Budget
 from simulator.scenarios.mistake import Mistake, Phrase
 
 LIMITS = Limits(max_bytes=1 << 20, max_text_bytes=1 << 20, max_ratio=2000)
-WORKLOADS = (
-    "Deployment",
-    "StatefulSet",
-    "DaemonSet",
-    "ReplicaSet",
-    "ReplicationController",
-    "DeploymentConfig",
-    "Rollout",
-    "Pod",
-    "Job",
-    "CronJob",
-)
 _TEMPLATE = re.compile(r"\{\{[^{}\n]{0,200}?(?:\.(?:Values|Release|Chart|Capabilities)\b|\b(?:include|template) \")")
 _NEXT_OBJECT = re.compile(r"^(\}|\{.*\})\s*\n(?=\{)", re.M)
 """The end of a JSON object that is followed by another, as in the output of kubectl for several objects."""

@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Sequence
 
 from simulator.importers.compose.composition import Policy
-from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.traefik import has_condition, parse_rule
 from simulator.importers.diagram.common import Json
 from simulator.importers.durations import timeout_ms
 from simulator.importers.kubernetes.manifests import Manifest, entries, mapping, marked, string, strings
 from simulator.importers.kubernetes.route_rules import Backend, Match, RouteRule, Routes, weight_of
 from simulator.importers.report.fields import take
+from simulator.importers.yaml_files.expansion import Budget
 
 _OPENSHIFT_WEIGHT, _MAX_DEPTH = 100, 5
 

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from simulator.importers.compose.composition import NO_POLICY, Policy
-from simulator.importers.compose.expansion import Budget
 from simulator.importers.diagram.common import Json
 from simulator.importers.kubernetes.manifests import Manifest
 from simulator.importers.kubernetes.quantities import count, quantity
 from simulator.importers.report.fields import mark, mark_whole, remark, take
+from simulator.importers.yaml_files.expansion import Budget
 
 MAX_RETRIES, _MAX_WEIGHT = 99, 1e6
 _MAX_PATH_LENGTH = 200

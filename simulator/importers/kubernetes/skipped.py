@@ -4,7 +4,8 @@ import re
 from collections.abc import Sequence
 
 from simulator.importers.compose.settings import MONITORING
-from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest, string
+from simulator.importers.kubernetes.manifests import Manifest, string
+from simulator.importers.workload_kinds import WORKLOADS
 
 _CONFIGURATION_GROUP = re.compile(
     r"(?:^|\.)(?:k8s\.io|istio\.io|linkerd\.io|cert-manager\.io|external-secrets\.io|keda\.sh|cilium\.io|traefik\.io|containo\.us"

@@ -13,9 +13,10 @@ from simulator.importers.compose.naming import classified, is_tool_image
 from simulator.importers.compose.roles import role_of
 from simulator.importers.diagram.common import Json
 from simulator.importers.diagram.kinds import is_monitoring, kind_of
-from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest, entries, mapping, marked, pod_template, string
+from simulator.importers.kubernetes.manifests import Manifest, entries, mapping, marked, pod_template, string
 from simulator.importers.kubernetes.quantities import count, cpus, memory_bytes
 from simulator.importers.report.fields import mark, mark_whole, take
+from simulator.importers.workload_kinds import WORKLOADS
 from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_WORKLOADS = 500

@@ -1,35 +1,14 @@
 """The supported proxies, each as the functions that read and write its configuration."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from importlib import import_module
 from pathlib import Path
-from typing import NamedTuple, Protocol
+from typing import NamedTuple, Protocol, cast, get_args
 
-from simulator.importers.proxies.caddy import options as caddy_options
-from simulator.importers.proxies.caddy import selection as caddy_selection
-from simulator.importers.proxies.caddy import vocabulary as caddy_vocabulary
-from simulator.importers.proxies.caddy import writing as caddy_writing
-from simulator.importers.proxies.derivation import MAX_COUNT, Derived, Json
-from simulator.importers.proxies.envoy import edits as envoy_edits
-from simulator.importers.proxies.envoy import options as envoy_options
-from simulator.importers.proxies.envoy import selection as envoy_selection
-from simulator.importers.proxies.envoy import vocabulary as envoy_vocabulary
-from simulator.importers.proxies.envoy import writing as envoy_writing
-from simulator.importers.proxies.haproxy import options as haproxy_options
-from simulator.importers.proxies.haproxy import selection as haproxy_selection
-from simulator.importers.proxies.haproxy import vocabulary as haproxy_vocabulary
-from simulator.importers.proxies.haproxy import writing as haproxy_writing
-from simulator.importers.proxies.nginx import options as nginx_options
-from simulator.importers.proxies.nginx import selection as nginx_selection
-from simulator.importers.proxies.nginx import vocabulary as nginx_vocabulary
-from simulator.importers.proxies.nginx import writing as nginx_writing
+from simulator.importers.proxies.derivation import Derived, Json
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.routing import Router
 from simulator.importers.proxies.selection import Original, Selection, Words
-from simulator.importers.proxies.traefik import edits as traefik_edits
-from simulator.importers.proxies.traefik import options as traefik_options
-from simulator.importers.proxies.traefik import selection as traefik_selection
-from simulator.importers.proxies.traefik import vocabulary as traefik_vocabulary
-from simulator.importers.proxies.traefik import writing as traefik_writing
 from simulator.scenarios.proxy_origin import Directive, ProductKey
 
 SERVER_KEYS = ("server", "endpoint")
@@ -70,67 +49,21 @@ class Product(NamedTuple):
         return derived
 
 
-_NGINX = {title: nginx_options.strategy_of(title.split()) for title in ("round robin", "least_conn", "random two least_conn", "random")}
-_HAPROXY = {
-    f"balance {name}": haproxy_options.strategy_of(["balance", name]) for name in ("roundrobin", "leastconn", "random(2)", "random(1)")
-}
-_ENVOY: dict[str, Json] = {
-    f"lb_policy: {name}": {"name": envoy_options.STRATEGIES[name]} for name in ("ROUND_ROBIN", "LEAST_REQUEST", "RANDOM")
-}
-_CADDY = {
-    f"lb_policy {name}": caddy_options.strategy_of(name.split()) for name in ("random", "round_robin", "least_conn", "random_choose 2")
-}
-_TRAEFIK = {f"strategy: {name}": traefik_options.STRATEGIES[name] for name in ("wrr", "p2c", "leasttime")}
+class _Products(Mapping[ProductKey, Product]):
+    """Each is imported on first use, from product.py in its package, because a file needs only one."""
 
-PRODUCTS: dict[ProductKey, Product] = {
-    "nginx": Product(
-        MAX_COUNT,
-        _NGINX,
-        nginx_selection.Configuration,
-        nginx_vocabulary.key,
-        nginx_options.derive,
-        nginx_writing.write,
-        nginx_writing.example,
-        nginx_writing.edits,
-    ),
-    "haproxy": Product(
-        haproxy_options.MAX_WEIGHT,
-        _HAPROXY,
-        haproxy_selection.Configuration,
-        haproxy_vocabulary.key,
-        haproxy_options.derive,
-        haproxy_writing.write,
-        haproxy_writing.example,
-        haproxy_writing.edits,
-    ),
-    "envoy": Product(
-        MAX_COUNT,
-        _ENVOY,
-        envoy_selection.Configuration,
-        envoy_vocabulary.key,
-        envoy_options.derive,
-        envoy_writing.write,
-        envoy_edits.example,
-        envoy_edits.edits,
-    ),
-    "caddy": Product(
-        MAX_COUNT,
-        _CADDY,
-        caddy_selection.Configuration,
-        caddy_vocabulary.key,
-        caddy_options.derive,
-        caddy_writing.write,
-        caddy_writing.example,
-        caddy_writing.edits,
-    ),
-    "traefik": Product(
-        MAX_COUNT,
-        _TRAEFIK,
-        traefik_selection.Configuration,
-        traefik_vocabulary.key,
-        traefik_options.derive,
-        traefik_writing.write,
-        traefik_edits.example,
-        traefik_edits.edits,
-    ),
-}
+    _KEYS: tuple[ProductKey, ...] = get_args(ProductKey)
+
+    def __getitem__(self, key: ProductKey) -> Product:
+        if key not in self._KEYS:
+            raise KeyError(key)
+        return cast(Product, import_module(f"{__package__}.{key}.product").PRODUCT)
+
+    def __iter__(self) -> Iterator[ProductKey]:
+        return iter(self._KEYS)
+
+    def __len__(self) -> int:
+        return len(self._KEYS)
+
+
+PRODUCTS: Mapping[ProductKey, Product] = _Products()

@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from simulator.importers.proxies.derivation import Json, nested
 from simulator.importers.proxies.products import PRODUCTS, SERVER_KEYS
-from simulator.importers.proxies.traefik.vocabulary import SIMULATED_MIDDLEWARES
 from simulator.scenarios.checked import checked
 from simulator.scenarios.proxy_origin import Directive, ProductKey
 from simulator.systems.load_balancer.config import Route
@@ -52,6 +51,8 @@ def limit_timeout(route: Route, client_timeout_ms: float | None) -> Route:
 def _is_of_route(product: ProductKey, directive: Directive) -> bool:
     """Whether another route has its own in place of this directive. HAProxy's routes have all settings of their backend."""
     if product == "traefik":
+        from simulator.importers.proxies.traefik.vocabulary import SIMULATED_MIDDLEWARES  # it loads the YAML reader
+
         return directive.scope == "route" or directive.words[0].partition(".")[0] in SIMULATED_MIDDLEWARES
     if product == "nginx":
         return directive.scope in ("route", "inherited")

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 
 import yaml
 
-from simulator.importers.compose.syntax import explain_briefly, has_tab
 from simulator.importers.proxies.selection import DataPath, Layout
 from simulator.importers.proxies.source import PLACEHOLDER, TEMPLATE, syntax_error
+from simulator.importers.yaml_files.syntax import explain_briefly, has_tab
 from simulator.scenarios.mistake import Mistake
 
 MAX_CHARACTERS = 2 << 20

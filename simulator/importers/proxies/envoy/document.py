@@ -6,11 +6,11 @@ from functools import partial
 import yaml
 
 from simulator.engine.words import N_
-from simulator.importers.compose.loader import Loader
-from simulator.importers.compose.syntax import refusing_invalid
 from simulator.importers.proxies.selection import DataPath
 from simulator.importers.proxies.source import PLACEHOLDER, TEMPLATE, syntax_error
 from simulator.importers.proxies.tree import MAX_CHARACTERS, Value, explain_error, is_json
+from simulator.importers.yaml_files.loader import Loader
+from simulator.importers.yaml_files.syntax import refusing_invalid
 from simulator.scenarios.mistake import Mistake, Phrase
 
 

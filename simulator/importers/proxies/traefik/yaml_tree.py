@@ -5,11 +5,11 @@ from functools import partial
 
 import yaml
 
-from simulator.importers.compose.expansion import too_many_values
-from simulator.importers.compose.loader import Loader
-from simulator.importers.compose.syntax import refusing_invalid
 from simulator.importers.proxies.selection import Layout
 from simulator.importers.proxies.tree import COMMA, Value, explain_error
+from simulator.importers.yaml_files.expansion import too_many_values
+from simulator.importers.yaml_files.loader import Loader
+from simulator.importers.yaml_files.syntax import refusing_invalid
 
 _MAX_COPIED = 32_000_000
 _ALIAS = re.compile(r"\s{0,200}:\s{0,200}\*[^\s,\]}]+")

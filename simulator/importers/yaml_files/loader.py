@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 import yaml
 
-from simulator.importers.compose.expansion import MAX_DEPTH, Budget, too_deep, too_many_values
 from simulator.importers.encoding import storable
+from simulator.importers.yaml_files.expansion import MAX_DEPTH, Budget, too_deep, too_many_values
 
 MAX_MERGED = 100_000
 MAX_NUMBER_LENGTH = 100
