@@ -16,6 +16,7 @@ from simulator.judges.stability import Stability
 from simulator.judges.tail import NOTHING, Tail, counted
 from simulator.parts.indices import as_indices
 from simulator.parts.jit.tables import Bools, Floats, Ints
+from simulator.parts.load.histogram import bucket_of
 from simulator.systems.architecture.bottlenecks.diagnosis import bottleneck, bottleneck_report, describe, last_quarter
 from simulator.systems.architecture.bottlenecks.failure_origins import failure_origins
 from simulator.systems.architecture.bottlenecks.link_use import unused_link
@@ -116,11 +117,16 @@ class Requests:
 
     def latencies(self) -> Tail:
         """The latency histogram of the successful requests."""
-        state = self._run.state
-        types = state.request_types[self.is_measured & (state.request_types["latency_max"] > 0)]
-        if not len(types):
+        state, types = self._run.state, self._run.state.request_types
+        type_ids = np.flatnonzero(self.is_measured & (types["latency_max"] > 0))
+        if not len(type_ids):
             return Tail(NOTHING)
-        return counted(state.histogram[self.is_measured].sum(axis=0), int(types["latency_min"].min()), int(types["latency_max"].max()))
+        shortest, longest = int(types["latency_min"][type_ids].min()), int(types["latency_max"][type_ids].max())
+        used = slice(bucket_of(shortest), bucket_of(longest) + 1)  # about a tenth of all buckets
+        cells = np.zeros((used.stop, 2), np.int64)
+        for type_id in np.flatnonzero(self.is_measured).tolist():
+            cells[used] += state.histogram[type_id, used]
+        return counted(cells, shortest, longest)
 
     def open_longer_than(self, ns: int) -> int:
         """The number of open requests that have waited for a response for longer than this."""
