@@ -99,6 +99,7 @@ class SegmentWriter:
         self._targets: dict[str, list[str]] = {name: [] for name in run.program.names}
         for source, target in run.program.links:
             self._targets[source].append(target)
+        self._detail_names = np.array([*OUTCOME_NAMES, *(name for _component, name in run.program.endpoints)], object)
         self._request_names = run.program.request_names
         self._client_nodes = [nodes_of(run.state, number).start for number, part in enumerate(run.config.parts) if part.kind == "clients"]
 
@@ -288,12 +289,8 @@ class SegmentWriter:
         messages = messages_of(calls, from_ns)
         dtypes = {"id": "f8", "sent_ns": "f8", "arrive_ns": "f8", "cause": "f8", "src": "u2", "dst": "u2", "kind": "u2", "fate": "u1"}
         columns: Columns = {name: getattr(messages, name).astype(dtype) for name, dtype in dtypes.items()}
-        endpoints = [name for _component, name in self._run.program.endpoints]
-        fields = (column.tolist() for column in (messages.kind, messages.request, messages.detail, messages.attempt))
-        bodies = [
-            [request, endpoints[detail] if kind == CALL else OUTCOME_NAMES[detail], attempt + 1]
-            for kind, request, detail, attempt in zip(*fields, strict=True)
-        ]
+        details = self._detail_names[messages.detail + len(OUTCOME_NAMES) * (messages.kind == CALL)]
+        bodies = np.column_stack([messages.request, details, messages.attempt + 1]).tolist()
         return SampledMessages(columns | {"hue": np.full(len(bodies), -1, "i4")}, bodies, sampler.stride, sampler.seen)
 
     def _operations(self, calls: Ints) -> list[dict[str, object]]:

@@ -14,19 +14,21 @@ class StateCopies:
 
     def __init__(self, state: State, names: Sequence[str]) -> None:
         self._names, self._arrays = names, attrgetter(*names)
-        self._memory = [array.reshape(-1).view(np.uint8).data for array in self._arrays(state)]
+        self._memory = [array.reshape(-1).view(np.uint8).data for array in self._arrays(state) if array.size]
         self._copy_bytes = sum(map(len, self._memory))
-        self._copies = bytearray()
-
-    @property
-    def size_bytes(self) -> int:
-        """The memory that the copies take."""
-        return len(self._copies)
+        self._buffer = _allocate(self._copy_bytes)
+        self.size_bytes = 0  # of the copies, which are at the start of the buffer
 
     def add(self, state: State) -> None:
         """Copy the arrays as they are now."""
         self._arrays(state)  # an interpreted kernel writes its records back when their array is accessed
-        self._copies += b"".join(self._memory)
+        if self.size_bytes == len(self._buffer):
+            self._replace_buffer(2 * self.size_bytes, self.size_bytes)
+        buffer, end = self._buffer, self.size_bytes
+        for memory in self._memory:
+            start, end = end, end + len(memory)
+            buffer[start:end] = memory
+        self.size_bytes = end
 
     def take(self, state: State, keep_last: bool = False) -> State:
         """Remove the copies, and return `state` with them stacked along a new first axis.
@@ -38,7 +40,7 @@ class StateCopies:
             stacked[name] = self._stacked(array, offset)
             offset += array.nbytes
         stacked["cells"] = stacked["cells"][None]
-        self._copies = self._copies[-self._copy_bytes :] if keep_last else bytearray()
+        self._replace_buffer(len(self._buffer), self._copy_bytes if keep_last else 0)
         return State(**state._asdict() | stacked)
 
     def select(self, stacked: State, index: int) -> State:
@@ -46,8 +48,19 @@ class StateCopies:
         arrays = zip(self._names, self._arrays(stacked), strict=True)
         return stacked._replace(**{name: array[0, index] if name == "cells" else array[index] for name, array in arrays})
 
+    def _replace_buffer(self, capacity_bytes: int, kept_bytes: int) -> None:
+        """Move the last copies into a new buffer. The results of `take` are views of the old one."""
+        buffer = _allocate(capacity_bytes)
+        buffer[:kept_bytes] = self._buffer[self.size_bytes - kept_bytes : self.size_bytes]
+        self._buffer, self.size_bytes = buffer, kept_bytes
+
     def _stacked(self, array: NDArray[np.generic], offset: int) -> NDArray[np.generic]:
-        shape = (len(self._copies) // self._copy_bytes, *array.shape)
+        shape = (self.size_bytes // self._copy_bytes, *array.shape)
         if not array.size:
             return np.zeros(shape, array.dtype)
-        return np.ndarray(shape, array.dtype, self._copies, offset, (self._copy_bytes, *array.strides))
+        return np.ndarray(shape, array.dtype, self._buffer, offset, (self._copy_bytes, *array.strides))
+
+
+def _allocate(size_bytes: int) -> memoryview:
+    """Unlike a bytearray, it is not cleared."""
+    return np.empty(size_bytes, np.uint8).data
