@@ -37,7 +37,7 @@ def crash(s: View, c: Cells, node_id: int) -> None:
     track_state_change(s, c, node_id, previous, 1.0)
     if node.pool >= 0:
         clear_call_queue(s, c, node.pool)
-    for row in range(len(s.tasks)):
+    for row in range(c.used_rows):
         task = s.tasks[row]
         if task.id < 0 or task.node != node_id or task.arrived < 0 or (task.frame == row and task.outcome != Outcome.OPEN):
             continue
@@ -63,7 +63,7 @@ def recover(s: View, c: Cells, node_id: int) -> None:
     node.state = NodeState.UP
     node.busy_area -= (node.cores - node.free_cores) * c.now * (previous == NodeState.PAUSED)
     track_state_change(s, c, node_id, previous, 1.0)
-    for row in range(len(s.tasks)):
+    for row in range(c.used_rows):
         task = s.tasks[row]
         if task.id < 0 or task.node != node_id:
             continue
@@ -118,7 +118,7 @@ def pause(s: View, c: Cells, node_id: int) -> None:
     node.state = NodeState.PAUSED
     node.busy_area += (node.cores - node.free_cores) * c.now * (previous == NodeState.UP)
     track_state_change(s, c, node_id, previous, 1.0)
-    for row in range(len(s.tasks)):
+    for row in range(c.used_rows):
         task = s.tasks[row]
         if task.id >= 0 and task.node == node_id and task.stage == Stage.WORKING:
             task.due -= c.now
@@ -132,7 +132,7 @@ def slow(s: View, c: Cells, node_id: int, factor: float) -> None:
     ratio = factor / node.slowdown
     node.slowdown = factor
     track_state_change(s, c, node_id, node.state, ratio)
-    for row in range(len(s.tasks)):
+    for row in range(c.used_rows):
         task = s.tasks[row]
         if task.id >= 0 and task.node == node_id and task.stage == Stage.WORKING:
             if node.state == NodeState.PAUSED:

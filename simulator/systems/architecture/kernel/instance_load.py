@@ -18,10 +18,10 @@ from simulator.systems.architecture.kernel.records import Cells, Task
 @plain
 def track_arrival(s: View, call: Task) -> None:
     """Add an admitted call to the load of its instance."""
-    for layer in range(len(s.load_aware_links)):
-        if s.links[s.load_aware_links[layer]].target == call.component:
-            s.truth[layer, call.node, LOAD] += 1.0
-            call.load_on_arrival = int(s.truth[layer, call.node, LOAD])
+    component = s.components[call.component]
+    for layer in range(component.first_layer, component.end_layer):
+        s.truth[layer, call.node, LOAD] += 1.0
+        call.load_on_arrival = int(s.truth[layer, call.node, LOAD])
 
 
 @plain
@@ -29,14 +29,13 @@ def track_departure(s: View, c: Cells, call: Task) -> None:
     """Remove a finished call from the load of its instance, and run the strategies' `served`."""
     node, load_on_arrival = s.nodes[call.node], call.load_on_arrival
     call.load_on_arrival = 0
-    for layer in range(len(s.load_aware_links)):
-        link_id = s.load_aware_links[layer]
-        if s.links[link_id].target == call.component:
-            truth = s.truth[layer, call.node]
-            truth[LOAD] -= 1.0
-            truth[WORKED] = float(node.busy_area + (node.cores - node.free_cores) * c.now * (node.state != NodeState.PAUSED))
-            if s.links[link_id].calls_served:
-                s.served(call.node, link_id, c.now - call.arrived, load_on_arrival, call.outcome)
+    component = s.components[call.component]
+    for layer in range(component.first_layer, component.end_layer):
+        link_id, truth = s.load_aware_links[layer], s.truth[layer, call.node]
+        truth[LOAD] -= 1.0
+        truth[WORKED] = float(node.busy_area + (node.cores - node.free_cores) * c.now * (node.state != NodeState.PAUSED))
+        if s.links[link_id].calls_served:
+            s.served(call.node, link_id, c.now - call.arrived, load_on_arrival, call.outcome)
 
 
 @plain
@@ -78,7 +77,8 @@ def track_state_change(s: View, c: Cells, node_id: int, previous: NodeState, rat
         earliest = min(earliest, slot.until)
     set_busy_until(s, node_id, float(earliest) if node.state == NodeState.UP else float(NEVER))
     if previous == NodeState.DOWN:
-        for layer in range(len(s.load_aware_links)):
+        component = s.components[node.component]
+        for layer in range(component.first_layer, component.end_layer):
             for column in range(NOTES, s.truth.shape[2]):
                 s.truth[layer, node_id, column] = 0.0
 
@@ -86,5 +86,6 @@ def track_state_change(s: View, c: Cells, node_id: int, previous: NodeState, rat
 @plain
 def set_busy_until(s: View, node_id: int, until: float) -> None:
     """Publish the earliest time at which an instance could start a call that arrived now."""
-    for layer in range(len(s.load_aware_links)):
+    component = s.components[s.nodes[node_id].component]
+    for layer in range(component.first_layer, component.end_layer):
         s.truth[layer, node_id, BUSY_UNTIL] = until

@@ -135,7 +135,7 @@ class State(NamedTuple):
     eligible: Ints  # [component, node]: the instances that may be called, numbered within the component
     in_flight: Ints  # [link, node]
     weight: Floats  # [node]: its capacity, as strategies see it
-    load_aware_links: Ints  # [layer]: the links whose strategies read `truth`
+    load_aware_links: Ints  # [layer]: the links whose strategies read `truth`, ordered by their targets
     truth: Floats  # [layer, node, 64]: what only the instances know; at least one layer
     slots: Table[CoreSlot]  # the cores of the instances behind those links
     table: Ints  # [link, entry]: a strategy's lookup table or cookies

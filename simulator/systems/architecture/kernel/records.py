@@ -212,6 +212,8 @@ class Component(Record):
     leader: int = 0  # the node that takes writes; -1: none at present
     connection_row: int = 0  # its row of `connections`, if it tracks them
     pooled: int = 0  # connections to it that its callers' pools have open
+    first_layer: int = 0  # the layers of `truth` of the links to it
+    end_layer: int = 0
 
     # Logged calls (call_log.py), of non-hostile clients only unless the name says "all"
     begun: int = 0  # their program began

@@ -57,7 +57,7 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     users = sum(client.people for client in config.clients)
     addresses, extra_delay = ANONYMOUS + 1 + users, _cross_zone_delays(config, nodes)
     has_database = any(part.kind == "store" for part in config.parts)
-    load, balancing = _load_arrays(program, seed), _balancing_arrays(program, seed, nodes, users)
+    load, balancing = _load_arrays(program, seed), _balancing_arrays(program, seed, components, nodes, users)
     breakers, breaker_windows = breaker_arrays(program)
     caches, cache_entries = cache_arrays(config, seed, keys)
     state = State(
@@ -250,22 +250,26 @@ class _BalancingArrays(TypedDict):
     params: Floats
 
 
-def _balancing_arrays(program: Program, seed: int, nodes: Table[Node], users: int) -> _BalancingArrays:
-    """The links and the arrays of their strategies. Also assigns core slots to the nodes behind load-aware strategies."""
+def _balancing_arrays(program: Program, seed: int, components: Table[Component], nodes: Table[Node], users: int) -> _BalancingArrays:
+    """The links and the arrays of their strategies. Also assigns layers and core slots to what is behind load-aware strategies."""
     options = {(link.source, link.target): link for link in program.config.links}
     links = [_link(program, seed, *ends, options.get(ends) or diagram.Link()) for ends in program.links]
-    params, load_aware = np.zeros((len(links), 16)), list[int]()
+    params = np.zeros((len(links), 16))
     for link_id, (link, strategy) in enumerate(zip(links, program.strategies, strict=True)):
         values = strategy.params(program.strategy_options[link_id])[: params.shape[1]]
         params[link_id, : len(values)] = values
         link.calls_observe, link.calls_served = strategy.learns, strategy.serves
         link.table_size = users if strategy.cookies else 0
-        if strategy.truthful:
-            link.truth_layer = len(load_aware)
-            load_aware.append(link_id)
+    load_aware = [link_id for link_id, strategy in enumerate(program.strategies) if strategy.truthful]
+    load_aware.sort(key=lambda link_id: (links[link_id].target, link_id))
+    for layer, link_id in enumerate(load_aware):
+        links[link_id].truth_layer = layer
+    targets = [links[link_id].target for link_id in load_aware]
+    components["first_layer"] = np.searchsorted(targets, np.arange(len(components)), "left")
+    components["end_layer"] = np.searchsorted(targets, np.arange(len(components)), "right")
     truth = np.zeros((max(1, len(load_aware)), len(nodes), TRUTH_COLUMNS))
     truth[:, :, SLOTS] = nodes["cores"]
-    nodes["slots"] = np.where(np.isin(nodes["component"], [links[link_id].target for link_id in load_aware]), nodes["cores"], 0)
+    nodes["slots"] = np.where(np.isin(nodes["component"], targets), nodes["cores"], 0)
     nodes["first"] = np.cumsum(nodes["slots"]) - nodes["slots"]
     return _BalancingArrays(
         links=table_of(Link, links),
