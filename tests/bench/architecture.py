@@ -1,60 +1,27 @@
 """Calls per CPU-second of an architecture, compared with the same model in SimPy: 12 services, 40 instances, 15 calls per request.
 
 Every call is recorded, with its timestamps and its instance. SimPy uses its documented pattern: a process per call, a Resource per
-instance, `all_of` for parallel branches. Each result is the best of several runs, since background load can only slow a run down.
+instance, `all_of` for parallel branches. SimPy, a release and the current code take turns, the latter two on
+WebAssembly. Each result is the best of several runs, since background load can only slow a run down.
 """
 
 import json
 import random
 import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from itertools import count
+from pathlib import Path
 
 import simpy
 
-from simulator.engine.clock import S
-from simulator.engine.simulation import plan, record
-from simulator.systems.architecture.facts import ARCHITECTURE
+from tests.bench import _architecture_worker, _release
+from tests.bench._architecture_worker import CORES, INSTANCES, RATE_PER_S, TREE, WORK_S
+from tests.bench.stress_speed import ONE_BACKEND, RELEASE
 
-CALLS_PER_S, TIMES_SIMPY = 600_000, 20
+CALLS_PER_S, TIMES_SIMPY = 600_000, 25
 """Targets: throughput on the reference CPU (where the SimPy baseline does 30,000 requests/s), and speedup over SimPy."""
-RATE_PER_S, WORK_S, CORES, TIMES = 12_000.0, 0.001, 10, 3
-TREE = {0: [(1, 2), 3], 1: [4, 5], 2: [6, 7], 3: [8, 9], 4: [10], 5: [11], 6: [10], 7: [11], 8: [10], 9: [], 10: [], 11: []}
-"""The services that each service calls, in sequence; those in a tuple are called in parallel."""
-INSTANCES = [3] * 10 + [6, 4]
-
-
-def step(called: int | tuple[int, ...]) -> dict:
-    """One step of an endpoint."""
-    if isinstance(called, tuple):
-        return {"do": "together", "branches": [[step(callee)] for callee in called]}
-    return {"do": "call", "part": f"service_{called}"}
-
-
-def diagram() -> dict:
-    """The architecture's config."""
-    work = {"do": "work", "time": {"law": "exponential", "mean_ms": WORK_S * 1000}}
-    services = [
-        {
-            "kind": "service",
-            "name": f"service_{number}",
-            "instances": INSTANCES[number],
-            "cores": CORES,
-            "endpoints": [{"steps": [work, *map(step, called)]}],
-        }
-        for number, called in TREE.items()
-    ]
-    return {"parts": [{"kind": "clients", "arrivals": {"law": "poisson", "rate_per_s": RATE_PER_S}}, *services]}
-
-
-def run_distviz(seconds: float) -> tuple[float, int, float]:
-    """(CPU-seconds, calls, mean latency in s), from the first event to the last table."""
-    run_plan = plan(round(seconds * S))
-    run = ARCHITECTURE.build(ARCHITECTURE.config.model_validate_json(json.dumps(diagram())), 1, run_plan, {}, {})
-    began = time.process_time()
-    for _segment in record(run, [], run_plan):
-        pass
-    took = time.process_time() - began
-    return took, int(run.state.nodes["responses"].sum()), run.summary()["latency_ms"]["mean"] / 1000
+ROUNDS, SIMPY_S, DISTVIZ_S = 3, 0.2, 10
 
 
 def run_simpy(seconds: float) -> tuple[float, int, float]:
@@ -92,18 +59,29 @@ def run_simpy(seconds: float) -> tuple[float, int, float]:
     return time.process_time() - began, len(calls), sum(latencies) / len(latencies)
 
 
+@contextmanager
+def start_worker(folder: Path) -> Iterator[Callable[[float], list]]:
+    """A function that runs the diagram for so many seconds, in a warm process with the product of `folder`."""
+
+    def measure(seconds: float) -> list:
+        print(seconds, file=process.stdin, flush=True)
+        return json.loads(process.stdout.readline())
+
+    with _release.start(folder, _architecture_worker.__file__, extra=ONE_BACKEND) as process:
+        measure(1)  # compiles the kernel or loads it from the cache
+        yield measure
+
+
 def main() -> None:
-    """Print both throughputs and whether the target is met."""
-    run_distviz(1)  # warm-up: compiles the kernel or loads it from the cache
-    found = {"SimPy": (run_simpy, 0.2), "distviz": (run_distviz, 10)}
-    best = {
-        name: max(((calls / spent_s, mean_s) for spent_s, calls, mean_s in (measure(seconds) for _ in range(TIMES))))
-        for name, (measure, seconds) in found.items()
-    }
-    for name, (speed, mean_s) in best.items():
-        print(f"{name:8} {speed:10,.0f} calls per CPU-second   mean latency {mean_s * 1000:.2f} ms")
-    times = best["distviz"][0] / best["SimPy"][0]
-    print(
-        f"{times:.0f} x SimPy (target {TIMES_SIMPY}: {'met' if times >= TIMES_SIMPY else 'MISSED'}); "
-        f"target on the reference CPU: {CALLS_PER_S:,} calls per CPU-second"
-    )
+    """Print the three throughputs and whether the target is met."""
+    with _release.unpacked(RELEASE) as released:
+        if released is None:
+            return
+        with start_worker(released) as old, start_worker(_release.CURRENT) as new:
+            rounds = [(run_simpy(SIMPY_S), old(DISTVIZ_S), new(DISTVIZ_S)) for _ in range(ROUNDS)]
+    assert all(before[1:] == after[1:] for _simpy, before, after in rounds), "the results differ from those of the release"
+    best = [max((calls / spent_s, mean_s) for spent_s, calls, mean_s, *_digest in runs) for runs in zip(*rounds, strict=True)]
+    for name, (speed, mean_s) in zip(("SimPy", RELEASE[:7], "distviz"), best, strict=True):
+        print(f"{name:8} {speed:10,.0f} calls per CPU-second, {speed / best[0][0]:4.1f} x SimPy   mean latency {mean_s * 1000:.2f} ms")
+    verdict = "met" if best[-1][0] >= TIMES_SIMPY * best[0][0] else "MISSED"
+    print(f"target: {TIMES_SIMPY} x SimPy ({verdict}); on the reference CPU: {CALLS_PER_S:,} calls per CPU-second")
