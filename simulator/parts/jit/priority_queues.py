@@ -15,7 +15,7 @@ ONE = np.uint64(1)
 @inline
 def before(time, sequence, other_time, other_sequence):
     """Whether the first event comes before the other one. Without a branch: it is a coin toss."""
-    return (time < other_time) | ((time == other_time) & (sequence < other_sequence))
+    return time - (sequence < other_sequence) < other_time
 
 
 @inline
@@ -30,7 +30,7 @@ def tree_set(tree, slot, time, sequence):
         if index <= ONE:
             return
         other = tree[index ^ ONE]
-        tie = np.int64((other.time == time) & (other.sequence < sequence))
+        tie = np.int64(other.sequence < sequence)  # decides only between equal times
         theirs = (other.time - time - tie) >> 63  # -1 where the other is earlier, 0 where not: no branch to guess
         time ^= (time ^ other.time) & theirs
         sequence ^= (sequence ^ other.sequence) & theirs

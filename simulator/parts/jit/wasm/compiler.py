@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.parts.jit.inner import JITABLE
+from simulator.parts.jit.inner import JITABLE, python_function
 from simulator.parts.jit.interface import EntryPoint, Method, Parameter
 from simulator.parts.jit.lean import Rules, fold_rules
 from simulator.parts.jit.marks import Dispatcher
@@ -15,13 +15,13 @@ from simulator.parts.jit.random_numbers import COMPILED_VERSIONS
 from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import memory
 from simulator.parts.jit.wasm.expressions import Expressions
-from simulator.parts.jit.wasm.inlining import Template
+from simulator.parts.jit.wasm.inlining import Template, hoist_globals
 from simulator.parts.jit.wasm.sources import Sources
 from simulator.parts.jit.wasm.statements import RESULT, Statements, WidenedError
 from simulator.parts.jit.wasm.values import FLOAT, INT, Array, Body, Type, UnsupportedError, Value, cast, kinds, packed, unpacked
 
-MAX_INLINED_BYTES = 1000
-MAX_FORCED_BYTES = 30_000
+MAX_INLINED_BYTES = 2500
+MAX_FORCED_BYTES = 200_000
 """The limit for functions that are marked for inlining. Compilation time grows faster than the size of a function."""
 
 
@@ -65,7 +65,9 @@ class Compiler:
         parameters = (self._global_state, *map(_convert_parameter, entry_point.parameters))
         arguments = unpacked(body.evaluate(parameters, memory.words(body, address.code, 0, parameters).code))
         memory.copy_to_globals(body, arguments[0].code, self._state)
-        status = body.call(entry_point.function, *arguments)
+        callee = self._specialize(python_function(entry_point.function), parameters)
+        number = self._add(hoist_globals(callee.function))
+        status = body.evaluate(callee.returns, packed(arguments).code, op.CALL, op.unsigned(number))
         body.emit(cast(status, INT).code + op.I32_WRAP if entry_point.has_result else op.i32(0))
         self._exports[name] = self._add(body.finish(1, bytes([op.I32])))
 

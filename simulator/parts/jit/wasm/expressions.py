@@ -7,9 +7,10 @@ from collections.abc import Callable, Sequence
 from functools import partial, reduce
 from types import FunctionType
 
+from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import memory, support
 from simulator.parts.jit.wasm.operators import BUILT_IN, binary, unary
-from simulator.parts.jit.wasm.values import BOOL, Body, StateType, UnsupportedError, Value, cast, constant, packed, unpacked
+from simulator.parts.jit.wasm.values import BOOL, Body, StateType, UnsupportedError, Value, cast, constant, known_truth, packed, unpacked
 
 CallMethod = Callable[[Body, Value, str, Sequence[Value]], Value]
 """Compiles `s.name(*arguments)`."""
@@ -47,6 +48,22 @@ class Expressions:
     def condition(self, node: ast.expr) -> bytes:
         """Compile an expression, and return the code that pushes its truth value."""
         return cast(self.value(node), BOOL).code
+
+    def jump_if(self, truth: bool, node: ast.expr, depth: int) -> bool | None:
+        """Compile a condition that leaves the block at `depth` if it has this truth value.
+
+        Returns the truth value if it is constant; the code then never jumps there. Each operand of `and` and `or` jumps by itself,
+        because the host would not notice that a computed truth value is only tested again.
+        """
+        if isinstance(node, ast.UnaryOp) and isinstance(node.op, ast.Not):
+            opposite = self.jump_if(not truth, node.operand, depth)
+            return None if opposite is None else not opposite
+        if isinstance(node, ast.BoolOp):
+            return self._jump_by_operands(truth, node, depth)
+        value = self.value(node)
+        if known_truth(value) is None:
+            self._body.emit(cast(value, BOOL).code, b"" if truth else op.I32_EQZ, op.BR_IF, op.unsigned(depth))
+        return known_truth(value)
 
     def reference(self, node: ast.Attribute | ast.Subscript) -> Value:
         """Compile an attribute or a subscript without reading the number that it may name."""
@@ -92,6 +109,22 @@ class Expressions:
             return items[0]
         is_last = binary(self._body, ast.Eq(), position, constant(len(items) - 1))
         return self._body.choose(is_last, lambda: items[-1], partial(self._item, items[:-1], position))
+
+    def _jump_by_operands(self, truth: bool, node: ast.BoolOp, depth: int) -> bool | None:
+        decisive = isinstance(node.op, ast.Or)  # one operand with this truth value decides
+        target = depth + 1 if decisive == truth else 0
+        is_constant, result = True, not decisive
+        self._body.emit(op.BLOCK)
+        for operand in node.values:
+            known = self.jump_if(decisive, operand, target)
+            is_constant &= known is not None
+            if known == decisive:
+                result = decisive
+                break
+        if result == truth and not is_constant:
+            self._body.emit(op.BR, op.unsigned(depth + 1))
+        self._body.emit(op.END)
+        return result if is_constant else None
 
     def _short_circuit(self, is_and: bool, operands: Sequence[ast.expr]) -> Value:
         first = self.value(operands[0])

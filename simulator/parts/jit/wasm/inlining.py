@@ -51,3 +51,20 @@ class Template:
     def _add_access(self, opcode: bytes, local: int) -> None:
         self._pieces.append((bytes(self._rest) + opcode, local))
         self._rest.clear()
+
+
+def hoist_globals(function: op.Function) -> op.Function:
+    """The function with a local copy of each global variable that it reads. That pays for one that runs long, such as an event loop.
+
+    The globals do not change meanwhile, but the host assumes that every call may change them, and would repeat each index check.
+    """
+    first = len(function.parameters) + len(function.locals)
+    copies: dict[bytes, bytes] = {}
+    code = bytearray()
+    for instruction in _INSTRUCTION.findall(function.code):
+        if instruction[:1] == op.GLOBAL_GET:
+            code += op.LOCAL_GET + copies.setdefault(instruction, op.unsigned(first + len(copies)))
+        else:
+            code += instruction
+    prologue = b"".join(read + op.LOCAL_SET + local for read, local in copies.items())
+    return function._replace(locals=function.locals + bytes([op.I64] * len(copies)), code=prologue + code)

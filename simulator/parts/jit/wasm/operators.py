@@ -49,6 +49,8 @@ _DIVISIONS: dict[tuple[type[ast.AST], Type], object] = {
     (ast.Mod, INT): support.modulo,
     (ast.Mod, FLOAT): support.float_modulo,
 }
+_EXPONENTS = {op.i64(1 << exponent): exponent for exponent in range(63)}
+"""By the code of a constant power of two."""
 
 
 def binary(body: Body, operator: ast.operator | ast.cmpop, left: Value, right: Value) -> Value:
@@ -64,6 +66,8 @@ def binary(body: Body, operator: ast.operator | ast.cmpop, left: Value, right: V
     if operands in opcodes:
         code = cast(left, operands).code + cast(right, operands).code + bytes([opcodes[operands]])
         return Value(BOOL if is_comparison else operands, (code,))
+    if operands is INT and isinstance(operator, ast.FloorDiv) and right.code in _EXPONENTS:
+        return binary(body, ast.RShift(), cast(left, INT), constant(_EXPONENTS[right.code]))
     if division := _DIVISIONS.get((type(operator), operands)):
         return body.call(division, cast(left, operands), cast(right, operands))
     if isinstance(operator, ast.Pow) and (left.type, right.type) == (FLOAT, INT):

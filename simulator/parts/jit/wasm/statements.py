@@ -7,7 +7,7 @@ from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import memory
 from simulator.parts.jit.wasm.expressions import Expressions
 from simulator.parts.jit.wasm.operators import binary
-from simulator.parts.jit.wasm.values import BOOL, INT, NOTHING, Body, Type, UnsupportedError, Value, cast, common, known_truth, unpacked
+from simulator.parts.jit.wasm.values import INT, NOTHING, Body, Type, UnsupportedError, Value, cast, common, unpacked
 
 RESULT = "return"
 """The name of the result among the types of the variables. No variable can have it."""
@@ -26,7 +26,7 @@ class Statements:
     def __init__(self, body: Body, expressions: Expressions, types: dict[str, Type], may_convert: bool) -> None:
         self._may_convert = may_convert
         self._body, self._expressions, self._types = body, expressions, types
-        self._depth = 0  # of `if` blocks within the innermost loop
+        self._depth = 0  # of blocks within the innermost loop
         self.line = 0  # of the current statement
 
     def declare_parameter(self, name: str, argument: Value) -> None:
@@ -103,7 +103,7 @@ class Statements:
             case ast.Assert(test):
                 self._body.trap_if(condition(test), op.I32_EQZ)
             case ast.While(test, statements, []):
-                self._loop(lambda: condition(test), lambda: None, statements)
+                self._loop(lambda: self._leave_unless(test), lambda: None, statements)
             case ast.For(target, ast.Call(ast.Name("range"), arguments), statements, []):
                 self._range_loop(target, arguments, statements)
             case ast.Continue() | ast.Break():
@@ -112,20 +112,19 @@ class Statements:
                 raise UnsupportedError(f"the statement {ast.unparse(node).splitlines()[0]}")
 
     def _branch(self, node: ast.If) -> Sequence[ast.stmt]:
-        """Compile an `if`. Where simpler statements can replace it, return those instead."""
-        if isinstance(node.test, ast.BoolOp) and isinstance(node.test.op, ast.And) and not node.orelse:
-            nested = node.body  # one branch for each operand, instead of computing a truth value and testing it again
-            for operand in reversed(node.test.values):
-                nested = [ast.copy_location(ast.If(operand, nested, []), node)]
-            return nested
-        test = self._expressions.value(node.test)
-        if (truth := known_truth(test)) is not None:
+        """Compile an `if`. Where its condition is constant, return the statements that replace it instead."""
+        with self._body.aside() as test:
+            truth = self._expressions.jump_if(False, node.test, 0)
+        if truth is not None:
+            self._body.emit(op.BLOCK, bytes(test), op.END)
             return node.body if truth else node.orelse
-        self._body.emit(cast(test, BOOL).code, op.IF)
-        self._depth += 1
+        blocks = 2 if node.orelse else 1
+        self._body.emit(op.BLOCK * blocks, bytes(test))
+        self._depth += blocks
         self.block(node.body)
         if node.orelse:
-            self._body.emit(op.ELSE)
+            self._body.emit(op.BR, op.unsigned(1), op.END)
+            self._depth -= 1
             self.block(node.orelse)
         self._depth -= 1
         self._body.emit(op.END)
@@ -143,12 +142,17 @@ class Statements:
             self.assign(target, counter)
             body.assign(counter, counter.code, op.i64(step), op.I64_ADD)
 
-        self._loop(lambda: binary(body, ast.Lt() if step > 0 else ast.Gt(), counter, stop).code, advance, statements)
+        is_over = binary(body, ast.GtE() if step > 0 else ast.LtE(), counter, stop)
+        self._loop(lambda: body.emit(is_over.code, op.BR_IF, op.unsigned(1)), advance, statements)
 
-    def _loop(self, condition: Callable[[], bytes], advance: Callable[[], None], statements: Sequence[ast.stmt]) -> None:
+    def _leave_unless(self, test: ast.expr) -> None:
+        if self._expressions.jump_if(False, test, 1) is False:
+            self._body.emit(op.BR, op.unsigned(1))
+
+    def _loop(self, leave_if_over: Callable[[], None], advance: Callable[[], None], statements: Sequence[ast.stmt]) -> None:
         outer, self._depth = self._depth, 0
         self._body.emit(op.BLOCK, op.LOOP)
-        self._body.emit(condition(), op.I32_EQZ, op.BR_IF, op.unsigned(1))
+        leave_if_over()
         advance()
         self.block(statements)
         self._body.emit(op.BR, op.unsigned(0), op.END, op.END)

@@ -175,9 +175,9 @@ class Body:
         """A conditional expression. Only the code of the chosen side runs."""
         if (truth := known_truth(condition)) is not None:
             return then() if truth else otherwise()
-        with self._aside() as first_code:
+        with self.aside() as first_code:
             first = then()
-        with self._aside() as second_code:
+        with self.aside() as second_code:
             second = otherwise()
         if {first.type, second.type} == {INT, UINT}:
             raise UnsupportedError("a choice between a signed and an unsigned integer, which Numba rounds to a float")
@@ -190,7 +190,8 @@ class Body:
         return result
 
     @contextmanager
-    def _aside(self) -> Iterator[bytearray]:
+    def aside(self) -> Iterator[bytearray]:
+        """Collect the code that is emitted meanwhile, instead of appending it."""
         outer, self.code = self.code, bytearray()
         yield self.code
         self.code = outer
