@@ -2,6 +2,9 @@
 
 WebAssembly is the default, because it compiles in a second or two. Numba's code is faster, so it is used where the time that it saves
 exceeds the time to get it: a second if it is in the cache, and up to minutes if it is not. The interpreter is the last resort.
+
+WebAssembly is also faster if it is compiled for the flags of a run, such as whether there are health checks. There are too many
+combinations to prepare, so one is compiled once a process has had enough work for it.
 """
 
 import logging
@@ -10,6 +13,7 @@ import sys
 from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import lru_cache
 
 from simulator.engine.runtime import compiled
@@ -22,16 +26,33 @@ log = logging.getLogger(__name__)
 VARIABLE = "DISTVIZ_BACKEND"
 NUMBA_LOAD_S = 1.5
 """The time to import Numba and read a cached kernel."""
+SPECIALIZED_WORK = 1_000_000
+"""So many requests take about as long as compiling a kernel for their flags, which the disk cache then keeps."""
 CACHED_KERNELS = 256
 
 _saving_s: dict[KernelDefinition, float] = defaultdict(float)
 """The time that Numba saves, or would have saved, in all runs of this process. Many small runs repay loading it like one large run."""
 
 
-def load_kernel(kernel: KernelDefinition, rules: Rules, strategies: Iterable[Strategy], work: float) -> CompiledKernel | None:
-    """The compiled kernel for a run of so much `work`. None if the run has to be interpreted."""
+@dataclass
+class _Tally:
+    """The work that this process has had for one combination of flags."""
+
+    work: float
+
+
+def load_kernel(
+    kernel: KernelDefinition, rules: Rules, strategies: Iterable[Strategy], work: float, flags: Rules = ()
+) -> CompiledKernel | None:
+    """The compiled kernel for a run of so much `work`. None if the run has to be interpreted.
+
+    rules: one of the kernel's variants. flags: these and any other rules that the run keeps constant.
+    """
     distinct = tuple(dict.fromkeys(strategies))
-    return _load(choose_backend(kernel, rules, distinct, work), kernel, rules, distinct)
+    backend = choose_backend(kernel, rules, distinct, work)
+    if backend == Backend.WASM and flags and _repays_specializing(kernel, flags, work):
+        rules = flags
+    return _load(backend, kernel, rules, distinct)
 
 
 def choose_backend(kernel: KernelDefinition, rules: Rules, strategies: tuple[Strategy, ...], work: float) -> Backend:
@@ -59,6 +80,21 @@ def read_setting() -> Backend | None:
     if name not in list(Backend):
         raise compiled.BackendError(VARIABLE + " must be auto, wasm, numba or python, not {name}.", {"name": name})
     return Backend(name)
+
+
+def _repays_specializing(kernel: KernelDefinition, flags: Rules, work: float) -> bool:
+    if sys.platform == "emscripten":  # a site has only the full kernel
+        return False
+    tally = _find_tally(kernel, flags)
+    tally.work += work
+    return tally.work >= SPECIALIZED_WORK
+
+
+@lru_cache(CACHED_KERNELS)
+def _find_tally(kernel: KernelDefinition, flags: Rules) -> _Tally:
+    from simulator.parts.backends import wasm_kernel
+
+    return _Tally(SPECIALIZED_WORK if wasm_kernel.is_cached(kernel, flags) else 0)
 
 
 @lru_cache(CACHED_KERNELS)

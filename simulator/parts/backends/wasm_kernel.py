@@ -1,4 +1,4 @@
-"""Loads a kernel under wasmtime. Kernels are cached on disk; a strategy compiles in milliseconds."""
+"""Loads a kernel under wasmtime. Kernels and built-in strategies are cached on disk."""
 
 from collections.abc import Sequence
 from functools import cache, lru_cache, partial
@@ -11,10 +11,10 @@ from simulator.engine.runtime import compiled
 from simulator.engine.words import N_
 from simulator.parts.backends.definition import Backend, CompiledKernel, KernelDefinition, StrategyError
 from simulator.parts.backends.wasm_calls import bind_entry_points
-from simulator.parts.backends.wasm_modules import generate_kernel, generate_strategy
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.jit.fingerprints import fingerprint
 from simulator.parts.jit.lean import Rules
+from simulator.parts.jit.wasm import cache as disk_cache
 from simulator.parts.jit.wasm.encoding import WASMTIME
 from simulator.parts.jit.wasm.wasmtime_host import Instance, compile_module, load_module
 
@@ -23,6 +23,7 @@ FAILURE = N_(
     "Use distviz check-system or DISTVIZ_BACKEND=python to find the line."
 )
 ROOT = Path(__file__).parents[2]
+BUILT_IN = "simulator.parts.balancing.strategies."
 
 
 def load(kernel: KernelDefinition, rules: Rules, strategies: Sequence[Strategy]) -> CompiledKernel:
@@ -33,11 +34,19 @@ def load(kernel: KernelDefinition, rules: Rules, strategies: Sequence[Strategy])
     return CompiledKernel(Backend.WASM, bind_entry_points(kernel, instance.entry_point), methods)
 
 
+def is_cached(kernel: KernelDefinition, rules: Rules) -> bool:
+    """Whether the disk cache has the kernel for these rules."""
+    return disk_cache.has(_compute_key(kernel, rules))
+
+
 @lru_cache(maxsize=128)
 def compile_strategy(kernel: KernelDefinition, strategy: Strategy) -> wasmtime.Module:
     """Raises StrategyError for one that needs Numba."""
+    generate = partial(_generate_strategy, kernel, strategy)
     try:
-        return compile_module(generate_strategy(WASMTIME, kernel, strategy))
+        if strategy.pick.__module__.startswith(BUILT_IN):  # the key covers only our own files
+            return load_module(_compute_key(kernel, fingerprint(*(getattr(strategy, name) for name in kernel.methods))), generate)
+        return compile_module(generate())
     except wasmtime.WasmtimeError as error:  # such as a built-in function with too many arguments
         raise StrategyError(strategy.name) from error
 
@@ -55,16 +64,34 @@ def _link_strategy(instance: Instance, kernel: KernelDefinition, strategy: Strat
     return tuple(instance.link_native(method, compile_callback(method), address) for method, address in functions)
 
 
-@cache
+@lru_cache(maxsize=32)
 def _load_module(kernel: KernelDefinition, rules: Rules) -> wasmtime.Module:
-    return load_module(_compute_key(kernel, rules), lambda: generate_kernel(WASMTIME, kernel, rules))
+    return load_module(_compute_key(kernel, rules), partial(_generate_kernel, kernel, rules))
 
 
-def _compute_key(kernel: KernelDefinition, rules: Rules) -> str:
+def _generate_kernel(kernel: KernelDefinition, rules: Rules) -> bytes:
+    from simulator.parts.backends import wasm_modules  # most processes find everything in the cache, and need no compiler
+
+    return wasm_modules.generate_kernel(WASMTIME, kernel, rules)
+
+
+def _generate_strategy(kernel: KernelDefinition, strategy: Strategy) -> bytes:
+    from simulator.parts.backends import wasm_modules
+
+    return wasm_modules.generate_strategy(WASMTIME, kernel, strategy)
+
+
+def _compute_key(kernel: KernelDefinition, module: Rules | str) -> str:
+    """module: the rules of a kernel, or the fingerprint of a strategy."""
+    return sha256(repr([_hash_sources(kernel), module]).encode()).hexdigest()
+
+
+@cache
+def _hash_sources(kernel: KernelDefinition) -> str:
     """The compiler takes statements from the files and constants from the loaded modules, so the key covers both."""
     code = [fingerprint(entry_point.function) for entry_point in kernel.entry_points.values()]
     layout = [(name, array.dtype.descr, array.ndim) for name, array in kernel.example_state()._asdict().items()]
-    digest = sha256(repr([code, layout, rules]).encode())
+    digest = sha256(repr([code, layout]).encode())
     for folder in (ROOT / "parts", ROOT / "systems" / kernel.system):
         for path in sorted(folder.rglob("*.py")):
             digest.update(path.read_bytes())

@@ -18,7 +18,12 @@ from simulator.parts.jit.marks import Dispatcher
 
 Rules = tuple[tuple[str, int], ...]
 """The names and values of the rules that are constant."""
-_COMPARISONS: dict[type[ast.cmpop], Callable[[float, float], bool]] = {ast.Eq: operator.eq, ast.Gt: operator.gt, ast.Lt: operator.lt}
+_COMPARISONS: dict[type[ast.cmpop], Callable[[float, float], bool]] = {
+    ast.Eq: operator.eq,
+    ast.NotEq: operator.ne,
+    ast.Gt: operator.gt,
+    ast.Lt: operator.lt,
+}
 
 
 def fold_comparison(node: ast.Compare, right: object) -> ast.expr:

@@ -40,7 +40,7 @@ RULES = _record(
     "timed ordered restless watchful pooled fronted observes watches guarded sheds cancels zoned cross serves truthful tables several balancers placement population "
     "retrier has_routes concurrent_at_least hedges hedge_after "
     "curved closed think_law fan_out kinds classes routed lookup_ttl selects narrows reuses pool_size reuses_oldest "
-    "faulty counts_repeats queues_checks sessions max_age caches",
+    "faulty counts_repeats queues_checks sessions max_age caches client_delay server_delay gives_up",
     "budget skew zipf_low zipf_high curve_repeat curve_each think non_idempotent session_mean miss_work streamed_above",
     "arrivals_key service_key strategy_key source_key placement_key backoff_key stop_key episode_key members_key "
     "cancel_key think_key class_key method_key error_key session_key",
@@ -59,6 +59,7 @@ faulty: an Action has made a server return errors or unreachable, or an attack h
 has_routes: some class takes another route than the main one (kernel/route_state.py);
 counts_repeats: non-idempotent requests may have several attempts; queues_checks: see kernel/queued_checks.py;
 sessions: they end (kernel/sessions.py); caches: servers have one (kernel/server_cache.py);
+client_delay, server_delay: those legs take time; gives_up: the main route has a timeout;
 several: a request may have more than one attempt, or an attempt a time limit;
 placement: how requests are spread over the balancers; population: of the sources (0: each request has its
 own); retrier: who tries again; times in ns. curved: arrivals follow a curve, which repeats

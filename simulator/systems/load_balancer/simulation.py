@@ -342,9 +342,10 @@ class LoadBalancer:
                 self._standstill.check(int(self.cells["now"]), int(self.cells["next_k"]))
                 self.drain_rows()
 
-    def choose_kernel(self, find: Callable = load_kernel) -> None:
+    def choose_kernel(self) -> None:
         """At first, and when what is asked of the kernel has changed."""
-        code = find(KERNEL, lean.settled(self.state), [self.strategy], self._left)
+        rules, flags = lean.select_rules(self.state)
+        code = load_kernel(KERNEL, rules, [self.strategy], self._left, flags)
         self.backend = code.backend if code else Backend.PYTHON
         self.interpreted = code is None
         self._seen = None  # the address table holds the functions of one kernel

@@ -8,7 +8,7 @@ import pytest
 
 import distviz
 from simulator.engine.runtime import compiled
-from simulator.parts.backends import choice
+from simulator.parts.backends import choice, wasm_kernel
 from simulator.parts.backends.definition import NumbaCost
 from simulator.scenarios.kernels import NOTICE, compile_on_demand
 from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
@@ -68,3 +68,11 @@ def test_the_environment_overrides_the_choice(monkeypatch):
     monkeypatch.setenv(choice.VARIABLE, "gpu")
     with pytest.raises(compiled.BackendError, match="DISTVIZ_BACKEND must be auto, wasm, numba or python, not gpu"):
         choose(0)
+
+
+@pytest.mark.parametrize(("is_cached", "specialized"), [(False, [False, False, True, True]), (True, [True] * 4)])
+def test_webassembly_is_specialized_once_the_work_adds_up_or_if_it_was_before(monkeypatch, is_cached, specialized):
+    kernel, flags = replace(KERNEL), (("several", 1),)
+    monkeypatch.setattr(wasm_kernel, "is_cached", lambda *_kernel: is_cached)
+    monkeypatch.setattr(choice, "_load", lambda _backend, _kernel, rules, _strategies: rules)
+    assert [choice.load_kernel(kernel, (), (), 0.4 * choice.SPECIALIZED_WORK, flags) == flags for _ in range(4)] == specialized

@@ -112,7 +112,7 @@ def test_kernel_and_oracle_agree_on_endpoints(strategy: str) -> None:
 def test_label_only_classes_use_lean_kernel_and_do_not_affect_experiments(monkeypatch: pytest.MonkeyPatch) -> None:
     made, plain = recording(), {"servers": [{"count": 3}], "classes": [{"endpoint": "GET /"}, {"name": "other"}]}
     run = played(plain, made)
-    assert lean.is_plain(run.state) and compare(REPLAY | plain, 1, [], S, {KEY: made}) > 900
+    assert lean.select_rules(run.state)[0] and compare(REPLAY | plain, 1, [], S, {KEY: made}) > 900
     order = Order(S, 0, 32, inputs={KEY: made})
     alike, told = (replicate(run.config.model_copy(update={"classes": classes}), 1, order) for classes in ([], run.config.classes))
     assert alike.scalars == told.scalars and alike.latencies.tolist() == told.latencies.tolist()

@@ -1,4 +1,4 @@
-"""A Config without optional features runs the lean kernel, whose results are byte-identical to the full kernel's."""
+"""A Config without optional features runs the lean kernel, and large work one for its flags. Both equal the full kernel."""
 
 import random
 from typing import Any
@@ -7,9 +7,10 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.clock import S
+from simulator.parts.backends import choice
 from simulator.systems.load_balancer.kernel import lean
 from simulator.systems.load_balancer.simulation import LoadBalancer
-from tests.systems.load_balancer.twins import ARRIVALS, DELAYS, SERVICES, balancer, compare, do, drawn_actions
+from tests.systems.load_balancer.twins import ARRIVALS, DELAYS, SERVICES, balancer, compare, do, drawn_actions, drawn_options
 
 STRATEGIES = ("random", "round_robin", "power_of_two", "least_connections", "peak_ewma")
 
@@ -52,12 +53,22 @@ def test_lean_kernel_matches_oracle_and_full_kernel(strategy: str, monkeypatch: 
     draw = random.Random(f"lean {strategy}")
     for seed in range(3):
         options, actions = drawn(draw, strategy), drawn_actions(draw, S, 12)
-        assert lean.is_plain(balancer(options, S).state)
+        assert lean.select_rules(balancer(options, S).state)[0]
         assert compare(options, seed, actions, S) > 20
         told = story(options, actions)
         with monkeypatch.context() as patched:
-            patched.setattr(lean, "is_plain", lambda _state: False)
+            patched.setattr(lean, "select_rules", lambda _state: ((), ()))
             assert story(options, actions) == told
+
+
+@pytest.mark.proof_rows(*map(str, range(1, 24)))
+@pytest.mark.parametrize("seed", range(24))
+def test_kernel_for_the_flags_matches_oracle(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv(choice.VARIABLE, "wasm")
+    monkeypatch.setattr(choice, "SPECIALIZED_WORK", 0)
+    draw = random.Random(f"flags {seed}")
+    options = drawn_options(draw, {"name": STRATEGIES[seed % len(STRATEGIES)]})
+    assert compare(options, seed, drawn_actions(draw, S, 8), S) > 0
 
 
 def test_balancer_crash_switches_to_full_kernel() -> None:

@@ -17,6 +17,11 @@ def folder() -> Path:
     return user_cache_path("distviz", appauthor=False) / "modules"
 
 
+def has(key: str) -> bool:
+    """Whether something is stored under `key`. It may still turn out to be unusable."""
+    return os.path.exists(folder() / key)
+
+
 def read(key: str) -> bytes | None:
     """What was stored under `key`. It is native code, so a damaged file, or another user's, counts as missing."""
     path = folder() / key

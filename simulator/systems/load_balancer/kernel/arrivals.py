@@ -104,7 +104,7 @@ def watch_deadline(s, c, r):
     """The client of request r may give up."""
     if s.rules[0].has_routes and s.pool[r].via > 0:
         watch_route_deadline(s, c, r)
-    elif c.timeout >= 0:
+    elif s.rules[0].gives_up:
         request = s.pool[r]
         request.deadline_sequence = take_sequence(c)
         request.later, request.earlier = -1, c.last_deadline

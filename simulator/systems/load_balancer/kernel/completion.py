@@ -68,7 +68,7 @@ def end_request(s, p, server, outcome):
         count_unrepeatable(s, whole, outcome)
     if s.rules[0].has_routes and whole.via > 0:
         whole.deadline_sequence = -1
-    elif s.cells[0].timeout >= 0:
+    elif s.rules[0].gives_up:
         unlink_deadline(s, p)
     if s.rules[0].several:
         settle(s.cells[0], whole)

@@ -24,7 +24,7 @@ from simulator.systems.load_balancer.kernel.health_checks import begin_checks, c
 from simulator.systems.load_balancer.kernel.keep_alive import keep_idle
 from simulator.systems.load_balancer.kernel.retry_rules import count_delivery
 from simulator.systems.load_balancer.kernel.sampling import note_levels
-from simulator.systems.load_balancer.kernel.scheduling import draws, inline, plain, travel, whole_of
+from simulator.systems.load_balancer.kernel.scheduling import draws, has_delays, inline, plain, travel, whole_of
 from simulator.systems.load_balancer.kernel.selection import accept, leave_queue
 from simulator.systems.load_balancer.kernel.server_cache import consult_cache
 from simulator.systems.load_balancer.kernel.server_errors import fail_after_work, fail_at_once
@@ -93,12 +93,12 @@ def happen(s, c, kind):
         return r, travel(s, r, CLIENT_OUT, TO_BALANCER)
     if kind == DEPARTURE:
         return vacate(s, c), AT_SERVER
-    if kind == MESSAGE:
+    if has_delays(s) and kind == MESSAGE:
         r = np.uint64(s.messages[0].what)
         heap_drop(s.messages, c.travelling)
         c.travelling -= 1
         return r, s.pool[r].stage
-    if kind == DEADLINE:
+    if s.rules[0].gives_up and kind == DEADLINE:
         give_up(s, c, np.uint64(c.first_deadline))
         return np.uint64(0), WAITING
     first = s.heap[0]
@@ -176,11 +176,11 @@ def next_event(s, c):
     first = s.tree[1]
     if before(first.time, first.sequence, time, sequence):
         kind, time, sequence = DEPARTURE, first.time, first.sequence
-    if c.travelling > 0 and before(s.messages[0].time, s.messages[0].sequence, time, sequence):
+    if has_delays(s) and c.travelling > 0 and before(s.messages[0].time, s.messages[0].sequence, time, sequence):
         kind, time, sequence = MESSAGE, s.messages[0].time, s.messages[0].sequence
     if c.on_the_way > 0 and before(s.heap[0].time, s.heap[0].sequence, time, sequence):
         kind, time, sequence = TIMER, s.heap[0].time, s.heap[0].sequence
-    if c.first_deadline >= 0:
+    if s.rules[0].gives_up and c.first_deadline >= 0:
         request = s.pool[np.uint64(c.first_deadline)]
         if before(request.sent + c.timeout, request.deadline_sequence, time, sequence):
             kind, time = DEADLINE, request.sent + c.timeout
@@ -206,6 +206,8 @@ def carry(s, r, stage):
             stage = keep_connecting(s, r)
         if stage == TO_SERVER:
             stage = join(s, r)
+            if stage == WAITING:
+                return
         if stage == AT_SERVER:
             stage = leave(s, r)
         if stage == LEAVING:
@@ -217,7 +219,8 @@ def carry(s, r, stage):
         if stage == ANSWERED:
             stage = pass_on(s, r)
         if stage == TO_CLIENT:
-            stage = receive(s, r)
+            receive(s, r)
+            return
 
 
 @inline

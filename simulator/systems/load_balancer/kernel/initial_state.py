@@ -233,6 +233,9 @@ def _rules(config) -> np.ndarray:
     rules["hedges"] = 0 if hedging.after_ms is None else hedging.hedges
     rules["hedge_after"] = 0 if hedging.after_ms is None else laws.whole(hedging.after_ms * MS)
     rules["watches"] = config.outliers.on
+    rules["client_delay"] = laws.delay_law(config.client_delay)[0] != laws.NO_DELAY
+    rules["server_delay"] = laws.delay_law(config.server_delay)[0] != laws.NO_DELAY
+    rules["gives_up"] = config.timeout_ms is not None
     rules["zoned"] = by_zone(config)
     rules["cross"] = laws.whole(config.zones.cross_ms * MS) if config.zones.count > 1 else 0
     rules["cancels"] = CANCELS.index(hedging.cancel) if retries.retrier == "balancer" and config.fan_out == 1 else 0

@@ -1,11 +1,13 @@
 """Selects the lean kernel, which parts/jit/lean.py compiles without the features that a config does not use.
 
 The rules in PLAIN are compile-time constants there. With a single request class, SINGLE_CLASS is constant too: counting by class would
-cost a quarter of the speed.
+cost a quarter of the speed. For large work, WebAssembly is specialized further, for all flags: the rules that are 0 or 1.
 """
 
+from functools import lru_cache
+
 from simulator.parts.jit.lean import Rules
-from simulator.systems.load_balancer.layout import State
+from simulator.systems.load_balancer.layout import RULES, State
 
 PLAIN = dict.fromkeys(
     (
@@ -42,15 +44,21 @@ PLAIN = dict.fromkeys(
 """The rule values that the lean kernel assumes."""
 SINGLE_CLASS = {"kinds": 0}
 """The additional constant if there is only one request class."""
+VARYING = ("observes", "serves", "truthful", "tables", "narrows", "population", "faulty")
+"""The rules that differ between the strategies and faults of a stress test, which should need only one kernel."""
+_INTEGERS = [name for name in RULES.names or () if RULES[name].kind == "i"]
+"""They are the first fields of the record."""
 
 
-def is_plain(state: State) -> bool:
-    """Whether the lean kernel supports everything that this state uses."""
-    rules = state.rules[0]
-    return all(rules[name] == value for name, value in PLAIN.items())
+def select_rules(state: State) -> tuple[Rules, Rules]:
+    """The rules of a state's variant of the kernel, which are empty for the full one, and its flags."""
+    return _select_rules(state.rules.item()[: len(_INTEGERS)])
 
 
-def settled(state: State) -> Rules:
-    """The rules to compile into this state's kernel as constants. Empty for the full kernel."""
-    single_class = all(state.rules[0][name] == value for name, value in SINGLE_CLASS.items())
-    return tuple((PLAIN | (SINGLE_CLASS if single_class else {})).items()) if is_plain(state) else ()
+@lru_cache(256)
+def _select_rules(values: tuple[int, ...]) -> tuple[Rules, Rules]:
+    rules = dict(zip(_INTEGERS, values, strict=True))
+    fitting = (variant for variant in (PLAIN | SINGLE_CLASS, PLAIN, {}) if variant.items() <= rules.items())
+    variant = next(fitting)
+    flags = {name: value for name, value in rules.items() if value in (0, 1) and name not in VARYING}
+    return tuple(variant.items()), tuple((variant | flags).items())

@@ -38,15 +38,16 @@ def push_event(s, c, time, sequence, kind, what):
 @inline
 def travel(s, r, leg, stage):
     """Attempt r sets out on a leg: `stage` where it is there at once, WAITING where it takes a while."""
-    c, request, law, cross = s.cells[0], s.pool[r], s.legs[leg], 0
+    c, request, cross = s.cells[0], s.pool[r], 0
     request.stage = stage
     arrival = c.now
     if s.rules[0].reuses and leg == SERVER_OUT:
         take_idle(s, request)
     if s.rules[0].cross > 0 and (leg == SERVER_OUT or leg == SERVER_BACK):
         cross = way_across(s, request)
-    if law.law != laws.NO_DELAY or cross > 0:
-        arrival, stage = take_time(s, r, law, cross), WAITING
+    delayed = s.rules[0].server_delay if leg == SERVER_OUT or leg == SERVER_BACK else s.rules[0].client_delay
+    if has_delays(s) and (delayed or cross > 0):
+        arrival, stage = take_time(s, r, s.legs[leg], cross), WAITING
     if leg == CLIENT_OUT:
         request.at_balancer = arrival
     elif leg == SERVER_OUT:
@@ -56,6 +57,12 @@ def travel(s, r, leg, stage):
     elif request.outcome == IN_SYSTEM:
         request.done = arrival
     return stage
+
+
+@inline
+def has_delays(s):
+    """Whether any leg takes time."""
+    return s.rules[0].client_delay or s.rules[0].server_delay or s.rules[0].cross
 
 
 @plain
