@@ -10,7 +10,7 @@ from simulator.runs.jobs.supervisor import supervised
 from simulator.runs.models import Experiment, Hunt
 from simulator.runs.runs.worker import execute
 from simulator.runs.scheduling.task_queue import EXPERIMENT, HUNT, PACE, PREPARATION, RUN
-from simulator.runs.studies.worker import take_step
+from simulator.runs.studies.turns import take_turn
 
 
 @shared_task(bind=True, name=RUN)
@@ -21,14 +21,14 @@ def simulate(self, run_id: str) -> None:
 
 @shared_task(name=HUNT)
 def hunt(hunt_id: str, generation: int) -> None:
-    """One step of a Hunt."""
-    supervised(take_step, Hunt, UUID(hunt_id), generation)
+    """One turn of a Hunt."""
+    supervised(take_turn, Hunt, UUID(hunt_id), generation)
 
 
 @shared_task(name=EXPERIMENT)
 def experiment(experiment_id: str, generation: int) -> None:
-    """One step of an Experiment."""
-    supervised(take_step, Experiment, UUID(experiment_id), generation)
+    """One turn of an Experiment."""
+    supervised(take_turn, Experiment, UUID(experiment_id), generation)
 
 
 @shared_task(name=PACE)

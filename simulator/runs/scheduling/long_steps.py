@@ -11,12 +11,17 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.leased_work import lease, still_active
 
 
+def can_start(slot_s: float | None) -> bool:
+    """Whether a step with tasks of this length is short, or else has got a slot."""
+    if (slot_s or 0) < SHORT_S:
+        return True
+    # Long runs that wait come first, because a viewer is watching each of them.
+    return not long_runs.waiting().exists() and notes.reserve_slot()
+
+
 def must_wait(row: StudyRow) -> bool:
     """Whether a step of this study is long and cannot start yet; if so, its task has been queued again."""
-    if (row.slot_s or 0) < SHORT_S:
-        return False
-    # Long runs that wait come first, because a viewer is watching each of them.
-    if not long_runs.waiting().exists() and notes.reserve_slot():
+    if can_start(row.slot_s):
         return False
     still_active(row).update(lease_until=lease())
     _queue_again(row)

@@ -48,7 +48,7 @@ def admit(model: type[RowT], who: Who, attempt: Attempt | None, plan: Callable[[
             row.save(force_insert=True)
             stages.begin(store)
             row.save()
-            transaction.on_commit(partial(task_queue.queue_steps, row, row.generation))
+            transaction.on_commit(partial(task_queue.queue_steps, row, row.generation, min(task_queue.CHAINS, row.stage_slots)))
     except IntegrityError:  # the same request came twice at once
         if attempt and (earlier := attempt.earlier(model.objects)):
             return cast(RowT, earlier)

@@ -15,15 +15,16 @@ from simulator.runs.scheduling.task_queue import CHAINS
 GROWTH = 4
 """A chunk is at most this many times as large as all finished ones together, because the cost of a task is not yet known."""
 
-LEAST_SHARE = 8
+LEAST_SHARE = 2
 """The last tasks of a stage are shared, but a chunk fills at least this fraction of a step, because each step has an overhead."""
 
 
 def claim(row: StudyRow) -> Chunk | None:
-    """A chunk with an expired lease, or else a new one. None if all are taken. `row` is refreshed."""
+    """A chunk with an expired lease, or else a new one. None if all are taken, or a new generation has begun. `row` is refreshed."""
+    generation, changing = row.generation, [field.attname for field in row._meta.concrete_fields if field.name not in row.REQUESTED]
     while True:
-        row.refresh_from_db()
-        if not row.unfinished:
+        row.refresh_from_db(fields=changing)
+        if not row.unfinished or row.generation != generation:
             return None
         abandoned = row.chunks.filter(stage=row.stage, lease_until__lt=timezone.now()).order_by("number").first()
         if abandoned is None and row.claimed >= row.stage_slots:

@@ -6,6 +6,7 @@ delivered twice adds nothing twice.
 """
 
 import time
+from collections.abc import Callable
 from functools import partial
 from uuid import UUID
 
@@ -45,12 +46,17 @@ OVERRUN = 2
 LONGEST_S = 2.0
 """The same limit by the clock, because other processes use the processor too."""
 
-_studies: SingleFlight[tuple[UUID, str], AnyStudy] = SingleFlight(2)
+_studies: SingleFlight[tuple[UUID, str], AnyStudy] = SingleFlight(8)
 """By id and engine version. A study keeps what its tasks share, such as the scenarios of a grid's cells."""
 
 
-def take_step(model: type[StudyRow], key: UUID, generation: int) -> None:
-    """Run one step of a study, and queue the next ones. The results of another engine are discarded."""
+def take_step(
+    model: type[StudyRow], key: UUID, generation: int, may_continue: Callable[[], bool] = lambda: False, has_chain: bool = True
+) -> None:
+    """Run one step of a study, and more while it `may_continue`; then queue the next ones. The results of another engine are discarded.
+
+    has_chain: False in the turn of another study, which adds no chain to those of the current stage.
+    """
     row = model.objects.filter(pk=key, generation=generation, state__in=UNFINISHED).first()
     if row is None:
         return
@@ -59,8 +65,8 @@ def take_step(model: type[StudyRow], key: UUID, generation: int) -> None:
         check_loadable(row.document)
         if row.engine_version != engine_of(row.document):
             _restart(row)
-        elif chains := _work(row):
-            task_queue.queue_steps(row, generation, chains)
+        else:
+            _work(row, may_continue, has_chain)
 
 
 def open_for_work(row: StudyRow) -> AnyStore:
@@ -87,7 +93,7 @@ def perform(store: AnyStore, chunk: Chunk, beat: Beat) -> Finished[object]:
     return finished
 
 
-def add(store: AnyStore, chunk: Chunk, finished: Finished[object], seconds: float = 0.0) -> int:
+def add(store: AnyStore, chunk: Chunk, finished: Finished[object], seconds: float = 0.0, has_chain: bool = True) -> int:
     """Store what was computed in so many seconds, unless the chunk is another step's by now. Returns the number of steps to queue."""
     count = min(len(finished), chunk.count)
     with transaction.atomic():
@@ -107,7 +113,9 @@ def add(store: AnyStore, chunk: Chunk, finished: Finished[object], seconds: floa
     announce(row.pk, row.progress, row.state)
     if row.is_over_budget:
         raise Limit(State.BUDGET, Phrase(N_("Limit reached: {most:,} events."), most=row.budget_events))
-    return min(CHAINS, row.stage_slots) if ends_stage else 1
+    if ends_stage:
+        return min(CHAINS, row.stage_slots)
+    return int(count < chunk.count or (has_chain and row.claimed < row.stage_slots))
 
 
 def _explain_time_limit(row: StudyRow) -> Phrase:
@@ -116,20 +124,30 @@ def _explain_time_limit(row: StudyRow) -> Phrase:
     return Phrase(of_seed if isinstance(row, Hunt) else of_replication, most=settings.DISTVIZ_TASK_S)
 
 
-def _work(row: StudyRow) -> int:
-    """Returns the number of steps to queue."""
-    chunk = None if long_steps.must_wait(row) else chunks.claim(row)
-    if chunk is None:
-        return 0  # other steps have the last chunks of this stage, and the one that ends it queues new chains
-    store = open_for_work(row)
+def _work(row: StudyRow, may_continue: Callable[[], bool], has_chain: bool) -> None:
+    """If other steps have the last chunks of the stage, this chain ends. The step that ends the stage queues new ones."""
+    generation, store = row.generation, None
+    while not long_steps.must_wait(row) and (chunk := chunks.claim(row)):
+        store = store or open_for_work(row)
+        finished, seconds = _compute(store, chunk)
+        chains = add(store, chunk, finished, seconds, has_chain)
+        continues = chains > 0 and may_continue()
+        if chains > continues:
+            task_queue.queue_steps(row, generation, chains - continues)
+        if not continues:
+            return
+
+
+def _compute(store: AnyStore, chunk: Chunk) -> tuple[Finished[object], float]:
+    """The results of a chunk, and their CPU time."""
     if chunk.attempts > ATTEMPTS_AT_MOST:
         raise store.explain_crashes(chunk)
-    done, total = row.count_progress()
+    done, total = store.row.count_progress()
     runs = store.study.estimate_kernel_runs() * (1 - done / max(1, total)) / CHAINS
     began_s = time.thread_time()
-    with chunks.make_heartbeat(row, chunk).supervised() as beat, expect_runs(runs):
+    with chunks.make_heartbeat(store.row, chunk).supervised() as beat, expect_runs(runs):
         finished = perform(store, chunk, beat)
-    return add(store, chunk, finished, time.thread_time() - began_s)
+    return finished, time.thread_time() - began_s
 
 
 def _restart(row: StudyRow) -> None:

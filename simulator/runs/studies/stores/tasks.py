@@ -12,7 +12,7 @@ from simulator.studies.study import Stage, TaskResult
 Task = tuple[object, ...]
 Results = dict[Task, TaskResult]
 
-_setups: SingleFlight[tuple[UUID, str, int], TaskResult] = SingleFlight(4)
+_setups: SingleFlight[tuple[UUID, str, int], TaskResult] = SingleFlight(8)
 """By study, engine version and stage. Another engine restarts the study."""
 
 
