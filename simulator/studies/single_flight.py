@@ -26,6 +26,11 @@ class SingleFlight(Generic[K, T]):
         future = self._results.get(key)
         return future is not None and future.done()
 
+    def cache_clear(self) -> None:
+        """Forget all results. Those in flight still reach the callers that wait for them."""
+        with self._lock:
+            self._results.clear()
+
     def do(self, key: K, make: Callable[[], T]) -> T:
         """The result for `key`: cached, in flight in another thread, or computed by `make`."""
         with self._lock:

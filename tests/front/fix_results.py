@@ -10,6 +10,7 @@ from simulator.studies.stress.verdict.model import State, StressRow, StressTest
 from tests.front import pages, stress_results
 from tests.front.site import Answer, Site, told
 from tests.front.stress_results import TESTS, make_cell
+from tests.front.study_feed import StudyFeed
 
 API = "/api/fixes/"
 STYLES = f'<link rel="stylesheet" href="/static/distviz/style/fix.css">{stress_results.STYLES}'
@@ -66,6 +67,7 @@ def open_page(page: Page, site: Site, search: dict[str, object], may_create: boo
     site.answer("/experiments/", lambda _: Answer(pages.GONE))
     site.answer("/experiments/1/", lambda _: Answer(pages.html("fix", data, STYLES)))
     site.answer("/api/systems/load_balancer/", lambda _: told(pages.system()))
+    StudyFeed(page, site, search)
     page.goto(f"{site}/experiments/1/")
     page.wait_for_selector(".stress-verdict")
 

@@ -21,6 +21,7 @@ from simulator.studies.stress.verdict.model import (
 )
 from tests.front import pages
 from tests.front.site import Answer, Site, told
+from tests.front.study_feed import StudyFeed
 
 API = "/api/stress-tests/"
 STYLES = '<link rel="stylesheet" href="/static/distviz/style/stress.css"><div id="stress"></div>'
@@ -78,14 +79,16 @@ def describe(result: StressResult, state: str = "done", **fields: object) -> dic
     return entry | {"stress": result.document(str), "document": pages.document(), "colours": colours} | fields
 
 
-def open_page(page: Page, site: Site, test: dict[str, object], fragment: str = "", may_create: bool = True) -> None:
+def open_page(page: Page, site: Site, test: dict[str, object], fragment: str = "", may_create: bool = True) -> StudyFeed:
     """Open the page of `test`. Any other experiment is an empty page."""
     site.answer("/experiments/", lambda _: Answer(pages.GONE))
     data = {"stress_test": test, "who": {"may_create": may_create}, "system": {"key": "load_balancer"}}
     site.answer("/experiments/1/", lambda _: Answer(pages.html("stress", data, STYLES)))
     site.answer("/api/systems/load_balancer/", lambda _: told(pages.system()))
+    feed = StudyFeed(page, site, test)
     page.goto(f"{site}/experiments/1/{fragment}")
     page.wait_for_selector(".stress-table" if test["stress"]["tests"] else ".stress-verdict")
+    return feed
 
 
 def record_starts(site: Site) -> list[dict[str, object]]:

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 from simulator.studies.stress.verdict.model import Input, MissingFact, RouteResult, Value
 from tests.front import fix_results, stress_results
 from tests.front.fix_results import FIX_A, FIX_B, make_row, record_posts
-from tests.front.site import Answer, Site, told
+from tests.front.site import Answer, Site
 from tests.front.stress_results import FINISHED, describe, open_page, record_starts
 
 pytestmark = pytest.mark.slow
@@ -53,7 +53,6 @@ def find_button(page: Page, name: str) -> Locator:
 def test_the_last_of_100_pools_opens_with_a_way_back_and_the_whole_goes_on(page: Page, site: Site) -> None:
     page.set_viewport_size({"width": 390, "height": 844})
     test, bodies = describe(POOLS, "running"), record_starts(site)
-    site.answer(f"{stress_results.API}1/", lambda _: told(test))
     cancelled = record_posts(site, "/api/experiments/1/cancel/")
     open_page(page, site, test)
     expect(page.get_by_role("list", name="Pools that are not tested")).to_have_text("No route uses old.")

@@ -16,6 +16,7 @@ from tests.front.sandbox.visitor import shortened
 from tests.front.saved_images import SVG, saved_svg, texts
 from tests.front.site import Answer, told
 from tests.front.status_line import S
+from tests.front.study_feed import StudyFeed
 
 pytestmark = pytest.mark.slow
 
@@ -169,12 +170,13 @@ def test_repeats_start_in_place_and_are_found_again(page, site):
             posted.append(asked.json())
         return told({"results": [repeats] if posted else []} if "?" in asked.path else repeats)
 
-    fake.repeats = answer
+    fake.repeats, feed = answer, StudyFeed(page, site, repeats)
     open_results(page, site, fake)
     card = page.get_by_role("region", name="Does it hold with other seeds?")
     card.get_by_role("button", name="Repeat with 10 seeds").click()
     expect(card).to_contain_text("20 % simulated")
     repeats |= {"state": "done", "report": report}
+    feed.update(repeats)
     expect(card).to_contain_text(re.compile("holds in 10 of 10.*455 ± 18.*1.0 ± 1.0.*clear difference", re.DOTALL))
     open_results(page, site, fake)
     expect(card.get_by_role("link", name="Open the experiment")).to_have_attribute("href", repeats["url"])

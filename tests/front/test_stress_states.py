@@ -41,15 +41,13 @@ def test_unusable_log_shows_the_lines_to_add_and_no_table(page: Page, site: Site
 
 @pytest.mark.proof
 def test_focus_and_selection_survive_new_cells_and_sorting(page: Page, site: Site) -> None:
-    states = [describe(STARTED, "running")]
-    site.answer(f"{API}1/", lambda _: told(states[-1]))
-    open_page(page, site, states[0])
+    feed = open_page(page, site, describe(STARTED, "running"))
     for rows, key in [((OWN, LEAST, RANDOM), "least/slow"), ((OWN, RANDOM, LEAST), "least/none"), ((LEAST, RANDOM, OWN), "own/none")]:
         find_cell(page, key).click()
-        states.append(describe(replace(STARTED, rows=rows), "running"))
+        feed.update(describe(replace(STARTED, rows=rows), "running"))
         expect(page.locator("tbody th span")).to_have_text([row.title for row in rows])
         expect(find_cell(page, key)).to_be_focused()
-    states.append(describe(FINISHED))
+    feed.update(describe(FINISHED))
     expect(page.locator(".stress-verdict h2 span")).to_have_text(["Least connections", "round robin"])
     expect(find_cell(page, "own/none")).to_be_focused()
     expect(page.locator(".stress-panel h2")).to_have_text("Cause 1")
@@ -89,14 +87,34 @@ def test_a_cancelled_test_keeps_its_cells_and_can_run_again(page: Page, site: Si
 
 
 def test_a_failed_test_shows_its_error_as_text(page: Page, site: Site) -> None:
-    states = [describe(STARTED, "running", mine=False)]
-    site.answer(f"{API}1/", lambda _: told(states[-1]))
-    open_page(page, site, states[0])
+    feed = open_page(page, site, describe(STARTED, "running", mine=False))
     expect(page.get_by_role("progressbar")).to_be_visible()
     expect(page.get_by_role("button", name="Cancel")).to_have_count(0)
-    states.append(describe(STARTED, "failed", error="<b>Out of memory</b>", mine=False))
+    feed.update(describe(STARTED, "failed", error="<b>Out of memory</b>", mine=False))
     expect(page.locator(".stress-verdict.is-failure p")).to_have_text("<b>Out of memory</b>")
     expect(page.get_by_role("button", name="Run again")).to_be_visible()
+
+
+def test_cells_arrive_over_the_socket_and_a_refusal_ends_them(page: Page, site: Site) -> None:
+    polls: list[object] = []
+    site.answer(f"{API}1/", lambda asked: polls.append(asked) or told({}))
+    feed = open_page(page, site, describe(STARTED, "running"))
+    feed.update(describe(replace(STARTED, rows=(OWN, RANDOM, STARTED.rows[2])), "running"))
+    expect(find_cell(page, "random/slow")).to_contain_text("11 %")
+    feed.refuse("It was deleted.")
+    expect(page.locator(".stress-verdict.is-failure p")).to_have_text("It was deleted.")
+    assert polls == []
+
+
+def test_a_page_without_its_socket_uses_rest_until_the_socket_is_back(page: Page, site: Site) -> None:
+    site.answer(f"{API}1/", lambda _: told(describe(replace(STARTED, rows=(OWN, RANDOM, STARTED.rows[2])), "running")))
+    feed = open_page(page, site, describe(STARTED, "running"))
+    feed.is_up = False
+    feed.drop()
+    expect(find_cell(page, "random/slow")).to_contain_text("11 %")
+    feed.update(describe(FINISHED))
+    feed.is_up = True
+    expect(find_cell(page, "least/errors")).to_contain_text("17 %")
 
 
 def test_a_phone_shows_the_selected_cell_between_its_name_and_its_passes(page: Page, site: Site) -> None:

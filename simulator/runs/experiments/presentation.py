@@ -16,7 +16,7 @@ from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
 from simulator.studies.single_flight import SingleFlight
 from simulator.advice.imported import calibration_of, import_warnings
-from simulator.rendering.told import said, told, told_reading
+from simulator.rendering.told import in_language, said, told, told_reading
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse, without_pools
 from simulator.studies.experiment.plan import needs_pilot
@@ -35,10 +35,16 @@ _warnings: SingleFlight[UUID, list] = SingleFlight(64)
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
     """An Experiment as a list shows it."""
-    document, heading = parse(without_pools(row.document)), name_task_study(row)
+    settings = settings_json(row, parse(without_pools(row.document)))
+    return redact({**settings, "cells_total": row.cells.count()}, row, who) | experiment_status(row, who)
+
+
+def experiment_status(row: Experiment, who: Who) -> dict:
+    """The fields of an entry that need neither its cells nor its parsed scenario."""
+    heading = name_task_study(row)
     return redact({
-        "id": str(row.pk), "state": row.state, "phase": phase(row), **settings_json(row, document),
-        "cells_total": row.cells.count(), "done": row.done, "total": row.total, "compiled": None,
+        "id": str(row.pk), "state": row.state, "phase": phase(row), "title": in_language(row.document["title"]),
+        "done": row.done, "total": row.total, "compiled": None,
         "unattended": unattended(row),
         "engine_version": row.engine_version, "events": row.events, "requests": row.requests, "seconds": _seconds(row), "stamp": row.stamp,
         "error": told(row.error) or None, "visibility": row.visibility, "mine": can_change(who, row), "created": row.created.isoformat(),

@@ -43,8 +43,9 @@ def show_report(row: Experiment, who: Who) -> dict[str, object] | None:
     """The report as `who` may see it; None until all seeds are done."""
     if row.state != State.DONE:
         return None
-    study, results = open_study(RepeatsStudy, row)
-    study.plan = {**study.plan, "lanes": [{**lane, "title": _translate_title(lane)} for lane in study.plan["lanes"]]}
+    stored, results = open_study(RepeatsStudy, row)
+    lanes: list[Lane] = [{**lane, "title": _translate_title(lane)} for lane in stored.plan["lanes"]]
+    study = RepeatsStudy(stored.document, {**stored.plan, "lanes": lanes})
     return redact(study.conclude(results, lambda text: redact(text, row, who)).document(), row, who)
 
 

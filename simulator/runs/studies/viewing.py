@@ -1,18 +1,20 @@
 """Reads a stored study: its results, and the study that is paired with it."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from hashlib import sha256
 from typing import Any, TypeVar, cast
 from uuid import UUID
 
 import orjson
+from django.utils.translation import get_language
 
+from simulator.engine.custom.hot_reload import derived
 from simulator.engine.words import N_
 from simulator.runs import Forbidden
 from simulator.runs.access import Who, mine, needs_change
 from simulator.runs.models import Experiment, StudyRow
-from simulator.runs.privacy.redaction import hidden_from, redacted_document
+from simulator.runs.privacy.redaction import Hidden, hidden_from, redacted_document
 from simulator.runs.studies.stores.opening import open_store
 from simulator.scenarios.document import parse
 from simulator.studies.registry import AnyTaskStudy
@@ -20,9 +22,13 @@ from simulator.studies.single_flight import SingleFlight
 from simulator.studies.study import TaskResult
 
 KindT = TypeVar("KindT", bound=AnyTaskStudy)
+ViewT = TypeVar("ViewT")
 
-_studies: SingleFlight[tuple[UUID, bytes], AnyTaskStudy] = SingleFlight(4)
-"""Those of several pools. A page polls them, and parsing every pool would take most of each response."""
+_studies: SingleFlight[tuple[UUID, bytes], AnyTaskStudy] = derived(SingleFlight(16))
+"""A page follows a study, and parsing its scenario would take much of each update. Callers must not change a study."""
+
+_views: SingleFlight[tuple[UUID, int, Hidden, str], object] = derived(SingleFlight(16))
+"""By study, its stamp, what is hidden from the viewer, and language."""
 
 
 def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tuple[KindT, dict[Any, TaskResult]]:
@@ -35,8 +41,13 @@ def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tu
     def build() -> KindT:
         return kind(parse(document), kind.load_plan(row.plan))
 
-    study = cast(KindT, _studies.do(_identify(row, document), build)) if "pools" in document else build()
+    study = cast(KindT, _studies.do(_identify(row, document), build))
     return study, open_store(row, study).read_results()
+
+
+def share_view(row: Experiment, who: Who, describe: Callable[[], ViewT]) -> ViewT:
+    """What `describe` makes of the results for `who`, once for each change. Viewers who see the same share it, and must not change it."""
+    return cast(ViewT, _views.do((row.pk, row.stamp, hidden_from(row, who), get_language()), describe))
 
 
 def needs_raw_results(row: StudyRow, who: Who) -> None:

@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from simulator.runs.experiments.creation import proposed_experiment, run_cell
-from simulator.runs.experiments.presentation import cell_json, experiment_entry, experiment_json
+from simulator.runs.experiments.presentation import cell_json, experiment_entry, experiment_json, experiment_status
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
@@ -35,7 +35,7 @@ def entry(row: Experiment, who) -> dict:
 
 def task_entry(row: Experiment, who, report) -> dict:
     """The fields of a TaskExperiment: what the route of a TaskStudy shows besides its result."""
-    found = entry(row, who) | {"report": report}
+    found = experiment_status(row, who) | {"url": reverse("experiment", args=[row.pk]), "report": report}
     return {name: found[name] for name in TaskExperiment().fields}
 
 

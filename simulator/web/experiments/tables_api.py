@@ -2,13 +2,14 @@
 
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 from uuid import UUID
 
 from django.http.response import HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
+from pydantic import JsonValue
 from rest_framework.request import Request
 from rest_framework.response import Response
 
@@ -22,7 +23,7 @@ from simulator.runs.runs.creation import create_comparison, create_run
 from simulator.runs.shelf import parsed, save_scenario
 from simulator.runs.studies.creation import create_task_study
 from simulator.runs.studies.sources import Source, add_traffic, narrow_source, read_pool, read_source
-from simulator.runs.studies.viewing import find_counterpart, open_study
+from simulator.runs.studies.viewing import find_counterpart, open_study, share_view
 from simulator.studies.fix.exports import page as fix_page
 from simulator.studies.fix.exports.patch import write_patch
 from simulator.studies.fix.study import FixStudy
@@ -54,18 +55,29 @@ TABLES: dict[str, Table] = {"stress_test": StressStudy, "fix": FixStudy}
 """By their field in a StressSource."""
 
 
+class _Described(NamedTuple):
+    """What a viewer sees of the results. conditions: their hash. extras: further fields."""
+
+    table: dict[str, JsonValue]
+    conditions: str
+    extras: Mapping[str, object]
+
+
 def show_table(kind: Table, row: Experiment, who: Who) -> dict[str, object]:
-    """A stress test or a search as its page and the API show it. `counterpart` is the other one with the same conditions."""
-    study, results = open_study(kind, row, who)
-    result = study.conclude(results)
-    table, other = redact(result.document(), row, who), FixStudy if kind is StressStudy else StressStudy
-    counterpart = find_counterpart(other.key, hash_conditions(study.document, study.plan["request"]), who)
+    """A stress test or a search as its page and the API show it."""
+    return {**show_progress(kind, row, who), "document": redacted_document(row, who)}
+
+
+def show_progress(kind: Table, row: Experiment, who: Who) -> dict[str, object]:
+    """The same without the scenario, which does not change. `counterpart` is the other study with the same conditions."""
+    table, conditions, extras = share_view(row, who, partial(_describe, kind, row, who))
+    other = FixStudy if kind is StressStudy else StressStudy
+    counterpart = find_counterpart(other.key, conditions, who)
     return {
         **task_entry(row, who, table["report"]),
         "counterpart": counterpart and reverse("experiment", args=[counterpart.pk]),
         kind.key: table,
-        "document": redacted_document(row, who),
-        **({"colours": choose_colours(result)} if isinstance(result, StressResult) else {}),
+        **extras,
     }
 
 
@@ -75,6 +87,13 @@ def show_suite(row: Experiment, who: Who) -> Mapping[str, object] | None:
         return None
     table = StressStudy(parsed(redacted_document(row, who)), StressStudy.load_plan(row.plan)).conclude({}).document()
     return redact({name: table[name] for name in ("title", "tests", "unused_tests", "fault_s")}, row, who)
+
+
+def _describe(kind: Table, row: Experiment, who: Who) -> _Described:
+    study, results = open_study(kind, row, who)
+    result = study.conclude(results)
+    extras = {"colours": choose_colours(result)} if isinstance(result, StressResult) else {}
+    return _Described(redact(result.document(), row, who), hash_conditions(study.document, study.plan["request"]), extras)
 
 
 def _make_start(kind: Table, summary: str, body: type, shape: type) -> type[Api]:
@@ -98,7 +117,7 @@ def _make_one(kind: Table, summary: str, shape: type) -> type[Api]:
         @operation(summary, shape, query=TableParts)
         def get(self, request: Request, id: UUID) -> Response:
             row, wanted = lookup.task_study(kind, id, self.who), read_request(TableParts, request)
-            return Response(wanted.select(show_table(kind, row, self.who)))
+            return Response((show_table if wanted.document else show_progress)(kind, row, self.who))
 
     return One
 
@@ -131,7 +150,7 @@ def _make_export(kind: type[TaskStudy[Any, Any, VerdictT]], file: str, export: C
 
 def _make_json(kind: Table, summary: str, shape: type) -> type[Api]:
     def write(row: Experiment, who: Who, _request: Request) -> str:
-        return write_json(show_table(kind, row, who)[kind.key])
+        return write_json(show_progress(kind, row, who)[kind.key])
 
     return make_download(partial(lookup.task_study, kind), "results.json", write, summary, shape)
 

@@ -1,4 +1,4 @@
-"""The WebSocket: it streams segments to the browser and receives actions.
+"""The WebSocket: it streams segments and the results of studies (studies.py) to the browser, and receives actions.
 
 routing.py checks the origin and the session, and consumer.py serves one browser, whose messages messages.py validates. The consumer is
 plain ASGI, because Channels' consumers cost a task and a thread hop for each message. It handles closing and cleanup itself.

@@ -2,6 +2,7 @@
 
 Server to client: {"is": "run", "run": RUN}, {"is": "branch", "tag", "runs": [RUN, ...], "comparison": id | null},
 {"is": "error", "error": sentence, "field", "tag"}, {"is": "pong"}; and binary frames (stage/codec.py). Of lessons: web/presentations/attendance.py.
+Of studies: studies.py.
 """
 
 import asyncio
@@ -30,6 +31,7 @@ from simulator.web.socket.messages import Message, read, tag_of
 from simulator.web.socket.send_window import Window
 from simulator.web.socket.shared_state import live
 from simulator.web.socket.snapshots import Snapshot
+from simulator.web.socket.studies import stream_study
 from simulator.web.socket.subscription import HELD_BACK_NEWS_S, HELD_BACK_S, Bucket, Watch, held_back_pace
 from simulator.web.throttling import Sender, browser_of, scope_address
 from simulator.web.who import who_of_socket
@@ -62,6 +64,7 @@ async def socket(scope, receive, send) -> None:
     async with contextlib.AsyncExitStack() as belongings:
         client = Socket(scope, scope.get("wire", send), await belongings.enter_async_context(subscribe()))
         belongings.push_async_callback(client.attendance.over)
+        belongings.push_async_callback(client.drop_study)
         await client.emit({"type": "websocket.accept"})
         for work in (client.listen(), client.send_segments(), client.look_after(), client.watch_account()):
             belongings.push_async_callback(_end, asyncio.create_task(client.work(work)))
@@ -86,6 +89,7 @@ class Socket:
         self.bucket = Bucket()
         self.wake = asyncio.Event()
         self.attendance = Attendance(self._say, self.work, self.sender)
+        self.study: asyncio.Task | None = None
 
     async def emit(self, event: dict) -> None:
         """Hand one event to the server, unless the connection is closed."""
@@ -175,6 +179,19 @@ class Socket:
     async def do_cancel(self, message: Message):
         """Stop computing; those who watch hear of it."""
         await self.live.do(actions.cancel, message.run, self.sender)
+
+    async def do_watch_study(self, message: Message):
+        """Follow a study: all of it at once, then what changes."""
+        await self.drop_study()
+        self.study = asyncio.create_task(self._send_study(message.study))
+
+    async def drop_study(self) -> None:
+        """Stop following a study."""
+        if self.study:
+            await _end(self.study)
+
+    async def _send_study(self, study: UUID) -> None:
+        await self.work(stream_study(study, self.who, self.language, self._say, partial(self._complain, tag="")))
 
     async def do_lead(self, message: Message):
         """Lead a lesson, or follow one."""

@@ -6,6 +6,7 @@
 {"do": "need", "run", "number"}: send this one first, then what follows
 {"do": "unwatch", "run"}, {"do": "cancel", "run"}, {"do": "ping"}
 {"do": "act", "runs": [one run, or all lanes of one comparison], "at_ns", "action": {"kind", "target", "params"}, "tag"}
+{"do": "watch_study", "study"}: see studies.py
 {"do": "lead"}, {"do": "end"}, {"do": "follow"}, {"do": "leave"}: lessons, see web/presentations/attendance.py
 """
 
@@ -39,6 +40,7 @@ class Message:
     said: dict | None = None
     also: tuple[int, ...] = ()
     need: int | None = None
+    study: UUID | None = None
 
     @property
     def run(self) -> UUID:
@@ -98,6 +100,10 @@ def _about(said: dict) -> dict:
     return {"runs": (_uuid(said.get("run"), "run"),), "tag": _tag(said)}
 
 
+def _study(said: dict) -> dict:
+    return {"study": _uuid(said.get("study"), "study", N_("{field} must be the id of a study."))}
+
+
 def _lesson(said: dict) -> dict:
     return {"said": said, "tag": _tag(said)}
 
@@ -131,13 +137,13 @@ def _action(action) -> dict:
 _parsed_uuid = lru_cache(maxsize=4096)(UUID)  # every acknowledgement names its run
 
 
-def _uuid(value, field: str) -> UUID:
+def _uuid(value, field: str, sentence: str = N_("{field} must be the id of a run.")) -> UUID:
     try:
         if isinstance(value, str) and len(value) == 36:
             return _parsed_uuid(value)
     except ValueError:
         pass  # the sentence below answers
-    raise Mistake(field, Phrase(N_("{field} must be the id of a run."), field=field))
+    raise Mistake(field, Phrase(sentence, field=field))
 
 
 def _whole(value, field: str, least: int, most: int) -> int:
@@ -155,4 +161,4 @@ def _tag(said: dict) -> str:
 
 
 VERBS = {"watch": _watch, "ack": _numbered, "need": _numbered, "unwatch": _about, "act": _act, "cancel": _about,
-         "ping": lambda said: {}, "lead": _lesson, "end": _lesson, "follow": _lesson, "leave": _lesson}
+         "ping": lambda said: {}, "lead": _lesson, "end": _lesson, "follow": _lesson, "leave": _lesson, "watch_study": _study}

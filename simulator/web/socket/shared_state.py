@@ -16,6 +16,9 @@ from simulator.web.socket.frames import Payloads, Source, frame
 READS_AT_MOST, DEEDS_AT_MOST = 2, 2
 """Database calls under way at a time for all sockets of a process: looking, and acting, which may take longer."""
 
+STUDIES_AT_MOST = 2
+"""Studies whose results are put together at a time. They have threads of their own, because a large table takes a second."""
+
 SENDERS = 8
 """Sockets that send in one iteration of the event loop."""
 
@@ -27,11 +30,12 @@ SMALL_SEGMENT = 16 * 1024
 
 
 class SharedState:
-    """The shared things of one event loop. `read` and `do` call a function in a thread that may use the database."""
+    """The shared things of one event loop. `read`, `do` and `studies` call a function in a thread that may use the database."""
 
     def __init__(self):
         self.read = DatabaseThreads(READS_AT_MOST)
         self.do = DatabaseThreads(DEEDS_AT_MOST)
+        self.studies = DatabaseThreads(STUDIES_AT_MOST)
         self.actions = ActionBatches(self.do)
         self.payloads = Payloads(self._stored)
         self.written_out = Payloads(self._written_out, WRITTEN_OUT_AT_MOST)

@@ -4,10 +4,11 @@
 import { html, render, useEffect, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { ask, askSure } from "../lib/rest.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
 import { Answer, Progress } from "./question_answer.js";
-import { follow, isGoing, QUESTIONS, useOpener } from "./question_api.js";
+import { follow, QUESTIONS, useOpener } from "./question_api.js";
 import { Recovery } from "./recovery.js";
 
 function Page({ first, urls }) {
@@ -27,7 +28,7 @@ function Page({ first, urls }) {
     askSure("PATCH", experiment, { visibility: "unlisted" }).then(refresh).catch(refused);
   const component = question.component ?? (question.map?.fault ? "" : question.map?.component);
   async function askAgain(changes) {
-    if (isGoing(question) && question.mine) await cancel().catch(refused);
+    if (isRunning(question) && question.mine) await cancel().catch(refused);
     await opener.open(QUESTIONS, {
       like: question.id,
       question: "recovery",
@@ -62,7 +63,7 @@ function Page({ first, urls }) {
       }
       <span class="row question-tools">
         ${
-          isGoing(question) &&
+          isRunning(question) &&
           question.mine &&
           html`<button type="button" class="button" onClick=${() => cancel().catch(refused)}>
             ${t("Cancel")}

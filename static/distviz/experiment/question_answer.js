@@ -2,9 +2,10 @@
 // Each measured case opens its run.
 
 import { html } from "../lib/html.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { unattended } from "../lib/unattended.js";
-import { isGoing, QUESTIONS, useOpener } from "./question_api.js";
+import { QUESTIONS, useOpener } from "./question_api.js";
 
 /** Keeps a number and its unit on one line. */
 export function unbroken(text) {
@@ -82,7 +83,7 @@ export function Answer({ question, apply, linked }) {
  * `question` is null until the server has accepted it.
  */
 export function Progress({ question }) {
-  if (question && !isGoing(question)) {
+  if (question && !isRunning(question)) {
     return question.state === "done"
       ? null
       : html`<p class="note warning">${question.error ?? t("The experiment was cancelled.")}</p>`;

@@ -2,35 +2,14 @@
 
 import { useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
+import { followStudy } from "../lib/study_stream.js";
 
 export const QUESTIONS = "/api/questions/";
-const FIRST_POLL_MS = 150;
-const LAST_POLL_MS = 1000;
 
-export function isGoing({ state }) {
-  return state === "queued" || state === "running";
-}
-
-/**
- * Calls `show` with each new state of `question` until it is finished or no longer `wanted`.
- * Outlasts a server that is restarting.
- */
-export async function follow(question, show, wanted = () => true) {
+/** See `followStudy`. */
+export function follow(question, show, signal) {
   show(question);
-  for (
-    let wait = FIRST_POLL_MS;
-    isGoing(question) && wanted();
-    wait = Math.min(LAST_POLL_MS, wait * 1.2)
-  ) {
-    await new Promise((done) => setTimeout(done, wait));
-    try {
-      question = await ask("GET", `${QUESTIONS}${question.id}/`);
-      show(question);
-    } catch (error) {
-      if (error.field === undefined || [401, 403, 404].includes(error.status)) throw error;
-      wait = LAST_POLL_MS;
-    }
-  }
+  return followStudy(question, `${QUESTIONS}${question.id}/`, show, signal);
 }
 
 /** { open(url, body): posts and goes to the page of what was created, busy, error }. */

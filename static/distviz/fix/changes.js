@@ -3,9 +3,9 @@
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "../stress/text.js";
-import { isRunning } from "../stress/transport.js";
 import { chooseWatched } from "./rows.js";
 import { server } from "./transport.js";
 

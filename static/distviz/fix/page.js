@@ -4,12 +4,12 @@
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
 import { html, render, useRef, useState } from "../lib/html.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { Head } from "../stress/head.js";
 import { useFollowed, useRequests } from "../stress/page_state.js";
 import { ShareDialog } from "../stress/share_dialog.js";
 import { TrafficCard } from "../stress/traffic.js";
-import { isRunning } from "../stress/transport.js";
 import { encodeView, useView } from "../stress/view.js";
 import { ChangesCard } from "./changes.js";
 import { ConsequencesCard } from "./consequences.js";

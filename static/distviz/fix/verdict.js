@@ -2,10 +2,10 @@
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "../stress/text.js";
 import { trimCaveat } from "../stress/traffic.js";
-import { isRunning } from "../stress/transport.js";
 import { Headline, Progress, Step, VerdictCard } from "../stress/verdict.js";
 
 export function Verdict({ search, actions }) {

@@ -4,43 +4,30 @@
 import { percent } from "../lib/format.js";
 import { html, useEffect, useState } from "../lib/html.js";
 import { Refusal, ask, backend } from "../lib/rest.js";
+import { followStudy, isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { FindingChart, unbroken } from "./report.js";
 import { LaneName, lanesOfReport } from "./report_lanes.js";
 
 const REPEATS = "/api/repeats/";
-const POLL_MS = 500;
 const SHORT_TITLE = 22;
 
-const isGoing = (repeats) => repeats?.state === "queued" || repeats?.state === "running";
-
-/**
- * [{repeats, error}, receive(a promise of REPEATS)].
- * While they run they are polled, also after a server error.
- */
+/** [{repeats, error}, receive(a promise of REPEATS)]. While they run, they keep up to date. */
 export function useRepeats(first) {
   const [state, setState] = useState({ repeats: first });
-  const receive = (promise) =>
-    promise.then(
-      (repeats) => setState({ repeats }),
-      (error) => {
-        if (!(error instanceof Refusal)) throw error;
-        setState(({ repeats }) => ({
-          repeats: [401, 403, 404].includes(error.status) ? null : repeats,
-          error: error.message,
-        }));
-      },
-    );
+  const { repeats } = state;
+  const show = (repeats) => setState({ repeats });
+  const showRefusal = (error) => {
+    if (!(error instanceof Refusal)) throw error;
+    setState({ repeats: null, error: error.message });
+  };
   useEffect(() => {
-    const timer =
-      isGoing(state.repeats) &&
-      setTimeout(
-        () => receive(ask("GET", `${REPEATS}${state.repeats.id}/`)),
-        state.error ? 6 * POLL_MS : POLL_MS,
-      );
-    return () => clearTimeout(timer);
-  }, [state]);
-  return [state, receive];
+    if (!repeats) return;
+    const leaving = new AbortController();
+    followStudy(repeats, `${REPEATS}${repeats.id}/`, show, leaving.signal).catch(showRefusal);
+    return () => leaving.abort();
+  }, [repeats?.id]);
+  return [state, (promise) => promise.then(show, showRefusal)];
 }
 
 /** source: {run: id} or {comparison: id}. */
@@ -76,7 +63,7 @@ export function RepeatsCard({ source, colours }) {
         <p>${report ? t("Each mark is a mean, with its 95 % confidence interval.") : invitation}</p>
       </div>
       ${
-        report || isGoing(repeats)
+        report || isRunning(repeats)
           ? html`<a class="report-link" href=${repeats.url}>${t("Open the experiment")}</a>`
           : html`<button
               type="button"
@@ -119,7 +106,7 @@ export function RepeatsNeedServer() {
 /** The progress of the repeats, or why they have no report. */
 export function Unfinished({ repeats, error }) {
   const text =
-    isGoing(repeats) && t("{share} simulated", { share: percent(repeats.done / repeats.total) });
+    isRunning(repeats) && t("{share} simulated", { share: percent(repeats.done / repeats.total) });
   const problem =
     error ||
     (repeats &&

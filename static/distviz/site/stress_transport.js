@@ -3,8 +3,8 @@
 
 import { saveBlob } from "../controls/file_transfer.js";
 import { Refusal, ask, backend } from "../lib/rest.js";
+import { isRunning } from "../lib/study_stream.js";
 import { visit } from "../lib/visit.js";
-import { isRunning } from "../stress/transport.js";
 import { dataFile } from "./data_file.js";
 import { keepResults } from "./stress_results.js";
 

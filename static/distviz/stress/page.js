@@ -4,6 +4,7 @@
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
 import { html, render, useRef, useState } from "../lib/html.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { CellPanel } from "./cell_panel.js";
 import { Head } from "./head.js";
@@ -11,7 +12,7 @@ import { useFollowed, useRequests } from "./page_state.js";
 import { ShareDialog } from "./share_dialog.js";
 import { TableCard } from "./table.js";
 import { TrafficCard } from "./traffic.js";
-import { isRunning, server } from "./transport.js";
+import { server } from "./transport.js";
 import { Notes, Verdict } from "./verdict.js";
 import { encodeView, findCell, useView } from "./view.js";
 

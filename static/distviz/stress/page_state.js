@@ -2,7 +2,7 @@
 // reader's requests.
 
 import { useEffect, useState } from "../lib/html.js";
-import { isRunning } from "./transport.js";
+import { isRunning } from "../lib/study_stream.js";
 
 /**
  * {attempt(place, work), busy, refusal}: one request at a time.
@@ -30,7 +30,7 @@ export function useRequests() {
 /** [the latest state of the experiment, a function that replaces it]. */
 export function useFollowed(first, transport) {
   const [test, setTest] = useState(first);
-  // A poll that was sent before a cancellation may arrive after it.
+  // An update that was sent before a cancellation may arrive after it.
   const show = (next) => setTest((now) => (isRunning(next) && !isRunning(now) ? now : next));
   useEffect(() => {
     transport.follow(first, show).catch((error) => {

@@ -3,9 +3,9 @@
 import { Copy } from "../controls/copy_button.js";
 import { html, useLayoutEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { Dialog } from "./dialog.js";
-import { isRunning } from "./transport.js";
 
 /**
  * show(test): takes the new state. requests: see page_state.js. texts: {ifPrivate, ifShared,

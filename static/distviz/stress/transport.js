@@ -5,33 +5,12 @@
 
 import { savePage } from "../controls/file_transfer.js";
 import { ask, askSure, Refusal } from "../lib/rest.js";
+import { followStudy, isRunning } from "../lib/study_stream.js";
 import { addView } from "./view.js";
 
 export const STRESS_TESTS = "/api/stress-tests/";
 export const FIXES = "/api/fixes/";
-const FIRST_POLL_MS = 200;
-const LAST_POLL_MS = 1000;
 const FILES = { json: "results.json", csv: "results.csv", html: "report.html" };
-
-export function isRunning({ state }) {
-  return state === "queued" || state === "running";
-}
-
-/**
- * Calls `show` with each new state until the test has ended. Outlasts a server that is restarting.
- */
-async function follow(fetchAgain, test, show) {
-  for (let wait = FIRST_POLL_MS; isRunning(test); wait = Math.min(LAST_POLL_MS, wait * 1.2)) {
-    await new Promise((done) => setTimeout(done, wait));
-    try {
-      test = await fetchAgain(test);
-      show(test);
-    } catch (error) {
-      if (error.field === undefined || [401, 403, 404].includes(error.status)) throw error;
-      wait = LAST_POLL_MS;
-    }
-  }
-}
 
 /**
  * route: STRESS_TESTS or FIXES. sourceName: the field that names one of them as a source.
@@ -39,14 +18,10 @@ async function follow(fetchAgain, test, show) {
  */
 export function connect(route, sourceName, otherRoute) {
   const fetchAgain = ({ id }) => ask("GET", `${route}${id}/`);
-  // The scenario does not change, and with many pools it is most of a response.
-  const poll = async ({ id, document }) => ({
-    ...(await ask("GET", `${route}${id}/?document=0`)),
-    document,
-  });
   const requestCancellation = ({ id }) => ask("POST", `/api/experiments/${id}/cancel/`);
   return {
-    follow: (test, show) => follow(poll, test, show),
+    /** Calls `show` with each new state until the test has ended. */
+    follow: (test, show) => followStudy(test, `${route}${test.id}/?document=0`, show),
 
     /**
      * Starts another one with `request` and opens it. document: another scenario. view: the

@@ -3,11 +3,11 @@
 
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { unattended } from "../lib/unattended.js";
 import { colourNames, keepUnits } from "./text.js";
 import { trimCaveat } from "./traffic.js";
-import { isRunning } from "./transport.js";
 import { findCell } from "./view.js";
 
 const LONG_HEADLINE = 80;

@@ -3,8 +3,9 @@
 
 import { signal } from "../../../lib/html.js";
 import { ask as request } from "../../../lib/rest.js";
+import { isRunning } from "../../../lib/study_stream.js";
 import { t } from "../../../lib/text.js";
-import { follow, isGoing, QUESTIONS } from "../../../experiment/question_api.js";
+import { follow, QUESTIONS } from "../../../experiment/question_api.js";
 
 const TITLES = {
   slower: () => t("What if 2× slower?"),
@@ -68,7 +69,13 @@ export async function ask(key, scenario, component = null) {
       asked.value = null;
       return location.assign(question.url);
     }
-    await follow(question, (news) => show({ question: (mine.question = news) }), isCurrent);
+    const leaving = new AbortController();
+    const update = (news) => {
+      mine.question = news;
+      if (isCurrent()) show({ question: news });
+      else leaving.abort();
+    };
+    await follow(question, update, leaving.signal);
   } catch (error) {
     if (error.field === undefined) throw error;
     show({ error: error.message });
@@ -89,7 +96,7 @@ async function start(entry, scenario) {
  * waits for is cancelled.
  */
 async function cancel(entry) {
-  if (!entry?.question || !isGoing(entry.question)) return;
+  if (!entry?.question || !isRunning(entry.question)) return;
   await request("POST", `/api/experiments/${entry.question.id}/cancel/`).catch((error) => {
     if (error.field === undefined) throw error;
   });
