@@ -120,7 +120,8 @@ def _picks(strategy: Strategy, numbers: list[float]) -> Iterator[tuple[tuple[int
     """The eligible servers and the pick for each request, up to the first invalid one. A request ends three picks later."""
     key, params = chance.key(SEED, "strategy"), np.array(numbers + [0.0] * (MAX_PARAMS - len(numbers)))
     in_flight, weight = np.zeros(SERVERS, np.int64), np.arange(1.0, SERVERS + 1)
-    memory, shared, truth = np.zeros((1, SERVERS, MEMORY_COLUMNS)), np.zeros(SHARED_CELLS), np.zeros((SERVERS, TRUTH_COLUMNS))
+    memory, truth = np.zeros((1, SERVERS, MEMORY_COLUMNS)), np.zeros((SERVERS, TRUTH_COLUMNS))
+    shared = np.zeros(SHARED_CELLS + strategy.count_index_cells(SERVERS))
     truth[:, SLOTS] = 1
     simple = all(map(only_indexes, (strategy.pick, strategy.observe, strategy.served)))
 

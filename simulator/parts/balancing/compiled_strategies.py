@@ -8,30 +8,37 @@ from typing import NamedTuple
 
 from simulator.engine import chance
 from simulator.parts import rendezvous
-from simulator.parts.balancing import distinct, hashing, outcomes, proxy_hashes, strategies, weighted_draw
+from simulator.parts.balancing import (
+    changes,
+    credits,
+    distinct,
+    forest,
+    hashing,
+    outcomes,
+    proxy_hashes,
+    ranking,
+    strategies,
+    weighted_draw,
+)
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.jit import random_numbers
 from simulator.parts.jit.compilation import Unit, address
 from simulator.parts.jit.inner import make_jitable
 from simulator.parts.jit.state_view import StateView, signature_of
 
-USED = (chance, random_numbers, distinct, hashing, outcomes, proxy_hashes, rendezvous, strategies, weighted_draw)
+INDEXES = (changes, credits, forest, ranking, weighted_draw)
+USED = (chance, random_numbers, distinct, hashing, outcomes, proxy_hashes, rendezvous, strategies, *INDEXES)
 """The modules that a strategy may use besides its own."""
 
+
+def _list_functions(module: ModuleType) -> list[FunctionType]:
+    return [value for value in vars(module).values() if isinstance(value, FunctionType) and value.__module__ == module.__name__]
+
+
 make_jitable(distinct.another, forceinline=True)
-for _function in (
-    hashing.hashed,
-    hashing.successor,
-    rendezvous.score,
-    proxy_hashes.hash_of,
-    proxy_hashes.is_among,
-    proxy_hashes.next_among,
-    proxy_hashes.nearest_point,
-    proxy_hashes.avalanche,
-    weighted_draw.least_loaded,
-    weighted_draw.was_drawn,
-):
-    make_jitable(_function)
+for _module in (hashing, proxy_hashes, rendezvous, *INDEXES):
+    for _function in _list_functions(_module):
+        make_jitable(_function)
 
 
 class Calls(NamedTuple):
@@ -54,9 +61,8 @@ def places(strategy: Strategy, view: StateView, calls: Calls) -> tuple[int, ...]
     """The addresses of those functions, as state_view.addresses() needs them."""
     compiled, module = units(strategy, view, calls), strategy.pick.__module__
     functions = [unit.function for unit in compiled]
-    helpers = [value for value in vars(import_module(module)).values() if isinstance(value, FunctionType) and value.__module__ == module]
     for function in functions:
         make_jitable(function, forceinline=True)
-    for helper in helpers:
+    for helper in _list_functions(import_module(module)):
         make_jitable(helper)  # those above keep their first mark
     return tuple(map(address, compiled))

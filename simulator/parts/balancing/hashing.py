@@ -3,6 +3,8 @@
 from simulator.engine.chance import below
 
 POSITIONS = 2**32
+INTERPOLATIONS = 4
+"""Points are spread evenly, so each step of an interpolation search leaves about the square root of the distance."""
 
 
 def hashed(key, source):
@@ -15,11 +17,13 @@ def successor(table, position):
 
     table: [n, the positions of n points in ascending order, whose they are in the same order, ...].
     """
-    low, high = 0, table[0]
-    while low < high:
-        middle = (low + high) // 2
-        if table[1 + middle] < position:
-            low = middle + 1
-        else:
-            high = middle
+    points, low = table[0], 0
+    if points == 0:
+        return 0
+    for _ in range(INTERPOLATIONS):
+        low = min(max(low + ((position - table[1 + low]) * points >> 32), 0), points - 1)
+    while low > 0 and table[low] >= position:
+        low -= 1
+    while low < points and table[1 + low] < position:
+        low += 1
     return low if low < table[0] else 0

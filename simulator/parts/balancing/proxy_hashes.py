@@ -23,14 +23,27 @@ def hash_of(key: int, source: int, function: int) -> int:
 
 def is_among(servers: Sequence[int], count: int, server: int) -> bool:
     """Whether `server` is in servers[:count], which is sorted."""
-    low, high = 0, count
-    while low < high:
-        middle = (low + high) // 2
-        if servers[middle] < server:
-            low = middle + 1
-        else:
-            high = middle
-    return low < count and servers[low] == server
+    if server < count and servers[server] == server:  # none before it is missing
+        return True
+    position = count_before(servers, count, server)
+    return position < count and servers[position] == server
+
+
+def count_before(servers: Sequence[int], count: int, server: int) -> int:
+    """How many of servers[:count], which is sorted, have a lower number than `server`.
+
+    The numbers are distinct, so the search covers only as many positions as numbers are missing. Its steps have no branches.
+    """
+    if count == 0:
+        return 0
+    missing = servers[count - 1] + 1 - count
+    low = min(max(0, server - missing), count)
+    size = min(server, count) - low
+    while size > 0:
+        half = (size + 1) >> 1
+        low += half * int(servers[low + half - 1] < server)
+        size -= half
+    return low
 
 
 def next_among(table: Sequence[int], point: int, servers: Sequence[int], count: int) -> int:

@@ -40,7 +40,7 @@ RULES = _record(
     "timed ordered restless watchful pooled fronted observes watches guarded sheds cancels zoned cross serves truthful tables several balancers placement population "
     "retrier has_routes concurrent_at_least hedges hedge_after "
     "curved closed think_law fan_out kinds classes routed lookup_ttl selects narrows reuses pool_size reuses_oldest "
-    "faulty counts_repeats queues_checks sessions max_age caches client_delay server_delay gives_up",
+    "faulty counts_repeats queues_checks sessions max_age caches client_delay server_delay gives_up indexed follows_load index_cells",
     "budget skew zipf_low zipf_high curve_repeat curve_each think non_idempotent session_mean miss_work streamed_above",
     "arrivals_key service_key strategy_key source_key placement_key backoff_key stop_key episode_key members_key "
     "cancel_key think_key class_key method_key error_key session_key",
@@ -58,6 +58,7 @@ reuses: balancers reuse connections that servers close when idle (kernel/keep_al
 faulty: an Action has made a server return errors or unreachable, or an attack has streams or errors; streamed_above: in ns, or -1;
 has_routes: some class takes another route than the main one (kernel/route_state.py);
 counts_repeats: non-idempotent requests may have several attempts; queues_checks: see kernel/queued_checks.py;
+indexed, follows_load, index_cells: the strategy has an Index, and its fields;
 sessions: they end (kernel/sessions.py); caches: servers have one (kernel/server_cache.py);
 client_delay, server_delay: those legs take time; gives_up: the main route has a timeout;
 several: a request may have more than one attempt, or an attempt a time limit;
@@ -149,11 +150,14 @@ the table of connections, ttl, capacity: of the cache (-1: no limit); connection
 of a request; keys: how many there are (0: no cache); keys_recorded: they are in `asked`; rates: ceilings, per s (0: none)."""
 
 FRONT = _record("state epoch inside entries made dropped lookups hits lookups_counted hits_counted worked filled failover_timer "
-                "newest oldest held announced pending queued signalled", "packets connections handshakes")
+                "newest oldest held announced pending queued signalled freed_from freed_to in_flight candidates listed_until",
+                "packets connections handshakes")
 """A balancer. epoch: how often it crashed and forgot all; inside: attempts it works on or that wait for a core; entries: in
 its table of connections; made: new connections; worked: ns of all cores; packets .. handshakes: tokens, as of `filled`;
 newest, oldest, held: of its cache; announced: DNS and routers give it out; pending: attempts that wait for a connection;
-queued: attempts in its `lines`; signalled: the next DISPATCH event looks at them."""
+queued: attempts in its `lines`; signalled: the next DISPATCH event looks at them; freed_from, freed_to: the range of servers whose
+lines may be `freed`; in_flight: its sum over all servers, under the rules `selects` and `guarded`; candidates, listed_until: the length
+of its row of `candidates`, and the time from which that is outdated."""
 
 LINK = _record("last server timer")
 """The connection of a source to a balancer: its last request (-1: none), the server it is pinned to, its IDLE timer."""
@@ -225,6 +229,7 @@ State = namedtuple("State", (
     "rows",        # int64[q, 15]: requests that are over, until Python takes them away
     "eligible",    # int64[b, n]: servers that each balancer may choose, ascending
     "choice",      # int64[b]: how many they are
+    "candidates",  # int64[b, n]: see kernel/candidates.py
     "in_flight",   # int64[b, n]: as each balancer counts
     "full_weight",  # float64[n]: speed times slots, unless the Config says another
     "weight",      # float64[b, n]: the same, less while a server starts slowly
@@ -235,7 +240,7 @@ State = namedtuple("State", (
     "truth",       # float64[n, 64]: what only the server knows
     "table",       # int64[b, t]: what the strategy has built of the servers that may be chosen; or int64[r, t]: of cookies
     "memory",      # float64[r, b, n, 4]: the strategy's, of each server; r: a route (config/workload.py)
-    "shared",      # float64[r, b, 512]: the strategy's, as a whole
+    "shared",      # float64[r, b, 512 + index_cells * n]: the strategy's, as a whole
     "params",      # float64[16]: the strategy's options
 ))
 

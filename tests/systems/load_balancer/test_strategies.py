@@ -30,7 +30,8 @@ class Picker:
         self.params = [float(value) for value in self.strategy.params(self.strategy.config(**options))]
         self.in_flight, self.weight = np.zeros(servers, np.int64), np.ones(servers)
         memory, shared, self.truth = empty_strategy_memory(servers)
-        self.memory, self.shared, self.table = memory[0], shared[0], []
+        self.memory, self.table = memory[0], []
+        self.shared = np.append(shared[0], np.zeros(self.strategy.count_index_cells(servers)))
         self.k = 0
 
     def __call__(self, eligible=None, now_ns: int = 0) -> int:

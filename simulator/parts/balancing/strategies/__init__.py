@@ -70,6 +70,14 @@ _built_in: dict[str, "Strategy"] = {}
 
 
 @dataclass(frozen=True, slots=True)
+class Index:
+    """What a built-in strategy needs to keep an index in `shared`. follows_load: the change log also has the changes of `in_flight`."""
+
+    follows_load: bool
+    cells_per_server: int
+
+
+@dataclass(frozen=True, slots=True)
 class Strategy:
     """What the kernel, the forms and the model description know of one strategy."""
 
@@ -88,6 +96,11 @@ class Strategy:
     params: Callable
     table_use: Literal["whole", "filtered", "fixed"] = "whole"
     when_full: Literal["skip", "wait", "queue"] = "skip"
+    index: Index | None = None
+
+    def count_index_cells(self, servers: int) -> int:
+        """How many cells `shared` needs after the first SHARED_CELLS."""
+        return servers * self.index.cells_per_server if self.index else 0
 
     @property
     def learns(self) -> bool:
@@ -112,7 +125,8 @@ def strategy(*, config: type, title: str, description: str, source: str,
              family: str = N_("Other"),
              observe: Callable = _observe_nothing, served: Callable = _note_nothing, build: Callable | None = None,
              truthful: bool = False, cookies: bool = False, params: Callable = lambda config: (),
-             table_use: Literal["whole", "filtered", "fixed"] = "whole", when_full: Literal["skip", "wait", "queue"] = "skip") -> Callable:
+             table_use: Literal["whole", "filtered", "fixed"] = "whole", when_full: Literal["skip", "wait", "queue"] = "skip",
+             index: Index | None = None) -> Callable:
     """Register the decorated `pick` as the strategy named after its file.
 
     config: an Option with `name: Literal["<file>"]`; its title and description become the form's. family: the heading
@@ -124,6 +138,7 @@ def strategy(*, config: type, title: str, description: str, source: str,
     get the servers that `build` got, so the balancer replaces a choice that is ruled out; "filtered" if it gets only the remaining ones;
     "fixed" if, besides, `build` gets all servers, whatever their health. when_full: with a proxy queue, whether full servers are
     skipped, or can be chosen, after which the request waits for that server ("wait": affinity) or for any server ("queue").
+    index: it reads the change log of changes.py, which is internal.
     """
 
     def register(pick: Callable) -> Callable:
@@ -139,7 +154,7 @@ def strategy(*, config: type, title: str, description: str, source: str,
         config.__doc__ = description
         config.model_rebuild(force=True)
         new = Strategy(name, title, family, description, source, config, pick, observe, served,
-                       build, truthful or served is not _note_nothing, cookies, params, table_use, when_full)
+                       build, truthful or served is not _note_nothing, cookies, params, table_use, when_full, index)
         if replaces:
             warnings.warn(f"The custom strategy {name} replaces the built-in one, also in imported proxy configurations: rename it.",
                           RuntimeWarning, stacklevel=2)

@@ -3,9 +3,11 @@
 from typing import Literal
 
 from simulator.engine.words import N_
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
 from simulator.parts.balancing.hashing import hashed, successor
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.balancing.strategies.ring_hash import Ring, build
+from simulator.parts.balancing.weighted_draw import TOTAL_LOAD, TOTAL_WEIGHT, update_sums
 from simulator.parts.options import quantity
 
 MIRROKNI = "V. Mirrokni, M. Thorup, M. Zadimoghaddam, Consistent hashing with bounded loads, SODA 2018"
@@ -38,12 +40,11 @@ class BoundedRingHash(Ring):
     build=build,
     params=lambda config: (config.points, config.minimum_ring, config.maximum_ring, config.balance_factor / 100.0,
                            ON.index(config.then)),
+    index=Index(follows_load=True, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    requests, capacity = 1, 0.0
-    for i in range(count):
-        requests += in_flight[servers[i]]
-        capacity += weight[servers[i]]
+    update_sums(servers, count, in_flight, weight, shared)
+    requests, capacity = shared[TOTAL_LOAD] + 1.0, shared[TOTAL_WEIGHT]
     bound = params[3] * requests / capacity  # for a weight of 1; the bounds of all add up to more than the requests
     points, place = table[0], hashed(key, source)
     at = successor(table, place)

@@ -3,8 +3,11 @@
 from typing import Literal
 
 from simulator.engine.words import N_
+from simulator.parts.balancing.changes import get_change, note_change
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.ranking import begin_ranking, finish_ranking, set_rank
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.options import Option
 
 
@@ -32,6 +35,7 @@ def observe(
     ),
     source="HAProxy 2.6, balance leastconn (lb_fwlc.c)",
     observe=observe,
+    index=Index(follows_load=True, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(
     k: int,
@@ -49,12 +53,12 @@ def pick(
     key: int,
 ) -> int:
     """The server with the lowest (load, time of its last change)."""
-    best, lowest = servers[0], 0.0
-    for i in range(count):
-        server = servers[i]
+    for i in range(begin_ranking(shared, servers, count)):
+        server = get_change(shared, servers, i)
         load = (in_flight[server] + 1) / weight[server] if in_flight[server] > 0 else 0.0
-        if i == 0 or load < lowest or (load == lowest and memory[server, 0] < memory[best, 0]):
-            best, lowest = server, load
+        set_rank(shared, server, load, memory[server, 0])
+    best = finish_ranking(shared)
     shared[0] += 1.0
     memory[best, 0] = shared[0]
+    note_change(shared, best)
     return best

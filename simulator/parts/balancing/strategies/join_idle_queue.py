@@ -4,13 +4,17 @@ from typing import Literal
 
 from simulator.engine.chance import below
 from simulator.engine.words import N_
+from simulator.parts.balancing.changes import get_change, note_change
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
 from simulator.parts.balancing.outcomes import CRASHED
-from simulator.parts.balancing.strategies import LOAD, NOTES, SLOTS, strategy
+from simulator.parts.balancing.ranking import begin_ranking, finish_ranking, get_lowest_cost, set_rank
+from simulator.parts.balancing.strategies import LOAD, NOTES, SLOTS, Index, strategy
 from simulator.parts.options import Option
 
 SINCE = 0  # of `memory`: the time since which the server waits in this balancer's list, plus 1; 0: it does not
 WHERE, REPORTS = NOTES, NOTES + 1  # of `truth`
 EVERYWHERE, IN_A_LIST, CHOSEN = range(3)  # WHERE. A server that has just started is in everybody's list
+UNLISTED = 1e300
 
 
 class JoinIdleQueue(Option):
@@ -30,6 +34,13 @@ def served(server, now_ns, sojourn_ns, load, outcome, truth, memory, params, key
     truth[server, WHERE] = IN_A_LIST
 
 
+def listed_since(server, truth, memory):
+    """The server's place in this balancer's list."""
+    if truth[server, WHERE] == EVERYWHERE:
+        return 0.0
+    return memory[server, SINCE] if truth[server, WHERE] == IN_A_LIST and memory[server, SINCE] > 0.0 else UNLISTED
+
+
 @strategy(
     config=JoinIdleQueue,
     title=N_("Join idle queue"),
@@ -40,17 +51,19 @@ def served(server, now_ns, sojourn_ns, load, outcome, truth, memory, params, key
     source="Y. Lu et al., Join-Idle-Queue: a novel load balancing algorithm for dynamically scalable web services, "
            "Performance Evaluation 68(11), 2011: JIQ-Random",
     served=served,
+    index=Index(follows_load=False, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    best, longest = -1, 0.0
-    for i in range(count):
-        server = servers[i]
-        since = 0.0 if truth[server, WHERE] == EVERYWHERE else memory[server, SINCE]
-        listed = truth[server, WHERE] == EVERYWHERE or (truth[server, WHERE] == IN_A_LIST and since > 0.0)
-        if listed and (best < 0 or since < longest):
-            best, longest = server, since
-    if best < 0:
-        return servers[below(key, k * 64, count)]
+    while True:
+        for i in range(begin_ranking(shared, servers, count)):
+            server = get_change(shared, servers, i)
+            set_rank(shared, server, listed_since(server, truth, memory), 0.0)
+        best = finish_ranking(shared)
+        if get_lowest_cost(shared) == UNLISTED:
+            return servers[below(key, k * 64, count)]
+        note_change(shared, best)
+        if get_lowest_cost(shared) == listed_since(best, truth, memory):  # else another balancer has taken it
+            break
     if truth[best, LOAD] + 1.0 < truth[best, SLOTS]:  # another slot stays idle: it queues up again
         truth[best, WHERE], memory[best, SINCE] = IN_A_LIST, now_ns + 1.0
     else:

@@ -4,7 +4,9 @@ from typing import Literal
 
 from simulator.engine.chance import below
 from simulator.engine.words import N_
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.ranking import count_ties, count_ties_before, find_least_busy, find_tie
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.options import Option, quantity
 
 TIES = ("lowest", "random", "rotating")
@@ -27,26 +29,13 @@ class LeastConnections(Option):
                    "all servers for every request."),
     source="W. Winston, Optimality of the shortest line discipline, J. Appl. Prob. 14, 1977",
     params=lambda config: (TIES.index(config.tie),),
+    index=Index(follows_load=True, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    position, best, equals = 0, servers[0], 0
-    if params[0] == 2.0:  # rotating: look first behind the one chosen last
-        while position < count and servers[position] < shared[0]:
-            position += 1
-        position %= count
-        best = servers[position]
-    for _ in range(count):
-        server = servers[position]
-        if in_flight[server] < in_flight[best]:
-            best, equals = server, 0
-        equals += in_flight[server] == in_flight[best]
-        position = position + 1 if position + 1 < count else 0
-    if params[0] == 1.0 and equals > 1:
-        skip, fewest = below(key, k * 64, equals), in_flight[best]
-        position = 0
-        while skip > 0 or in_flight[servers[position]] != fewest:
-            skip -= in_flight[servers[position]] == fewest
-            position += 1
-        best = servers[position]
+    best = find_least_busy(shared, servers, count, in_flight)
+    equals = count_ties(shared)
+    if params[0] > 0.0 and equals > 1:
+        position = below(key, k * 64, equals) if params[0] == 1.0 else count_ties_before(shared, int(shared[0]))
+        best = find_tie(shared, position if position < equals else 0)
     shared[0] = best + 1.0
     return best

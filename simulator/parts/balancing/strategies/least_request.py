@@ -4,7 +4,10 @@ from typing import Literal
 
 from simulator.engine.chance import below, exp, log
 from simulator.engine.words import N_
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.changes import get_change, note_change
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.ranking import begin_ranking, finish_ranking, set_rank
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.options import Option, quantity
 
 ENVOY = "Envoy 1.31, extensions.load_balancing_policies.least_request.v3.LeastRequest"
@@ -54,22 +57,21 @@ def wait(weight, active, bias):
     source=ENVOY,
     build=build,
     params=lambda config: (config.choice_count, config.active_request_bias),
+    index=Index(follows_load=False, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
     if table[0] == 1:
         return fewest_of_some(k, servers, count, in_flight, int(params[0]), key)
-    best = servers[0]
-    for i in range(count):  # earliest deadline first
-        server = servers[i]
+    for i in range(begin_ranking(shared, servers, count)):  # earliest deadline first
+        server = get_change(shared, servers, i)
         if memory[server, ORDER] == 0.0 or memory[server, DEADLINE] < shared[CLOCK]:  # it is new, or was away
-            shared[ORDERS] += 1.0
-            memory[server, ORDER] = shared[ORDERS]
+            memory[server, ORDER] = shared[ORDERS] + 1.0 + server
             memory[server, DEADLINE] = shared[CLOCK] + wait(weight[server], in_flight[server], params[1])
-        if memory[server, DEADLINE] < memory[best, DEADLINE] or (
-                memory[server, DEADLINE] == memory[best, DEADLINE] and memory[server, ORDER] < memory[best, ORDER]):
-            best = server
+        set_rank(shared, server, memory[server, DEADLINE], memory[server, ORDER])
+    best = finish_ranking(shared)
     shared[CLOCK] = memory[best, DEADLINE]
-    shared[ORDERS] += 1.0
+    shared[ORDERS] += 1.0 + len(weight)
     memory[best, ORDER] = shared[ORDERS]
     memory[best, DEADLINE] += wait(weight[best], in_flight[best], params[1])
+    note_change(shared, best)
     return best

@@ -4,7 +4,10 @@ from typing import Literal
 
 from simulator.engine.chance import exp
 from simulator.engine.words import N_
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.changes import get_change
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.ranking import begin_ranking, finish_ranking, set_rank
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.options import CHOSEN, Option, quantity
 
 AVERAGE, HEARD = range(2)  # of `memory`
@@ -34,14 +37,13 @@ def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, share
            "active connections)",
     observe=observe,
     params=lambda config: (config.decay_ms * 1e6,),
+    index=Index(follows_load=True, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    best, least = servers[0], 0.0
-    for i in range(count):
-        server = servers[i]
+    for i in range(begin_ranking(shared, servers, count)):
+        server = get_change(shared, servers, i)
         cost = memory[server, AVERAGE] * (in_flight[server] + 1)
         if memory[server, AVERAGE] == 0.0 and in_flight[server] > 0:
             cost = UNKNOWN + in_flight[server]
-        if i == 0 or cost < least:
-            best, least = server, cost
-    return best
+        set_rank(shared, server, cost, 0.0)
+    return finish_ranking(shared)

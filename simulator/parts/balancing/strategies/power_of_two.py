@@ -5,7 +5,8 @@ from typing import Literal
 from simulator.engine.chance import below
 from simulator.engine.words import N_
 from simulator.parts.balancing.distinct import another
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.balancing.weighted_draw import least_loaded
 from simulator.parts.options import Option, quantity
 
@@ -33,6 +34,7 @@ class PowerOfTwo(Option):
                    "servers."),
     source=MITZENMACHER,
     params=lambda config: (config.choices, config.replacement + 2 * config.weighted),
+    index=Index(follows_load=False, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
     if params[0] == 2.0 and params[1] == 0.0 and count > 1:  # what most ask for, at once

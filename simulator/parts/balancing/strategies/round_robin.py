@@ -3,6 +3,7 @@
 from typing import Literal
 
 from simulator.engine.words import N_
+from simulator.parts.balancing.proxy_hashes import count_before
 from simulator.parts.balancing.strategies import strategy
 from simulator.parts.options import Option
 
@@ -19,14 +20,7 @@ class RoundRobin(Option):
     source="",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    previous = shared[0] - 1.0  # the cell starts at 0: nobody was chosen yet
-    low, high = 0, count
-    while low < high:  # the first eligible server after the previous one
-        middle = (low + high) // 2
-        if servers[middle] > previous:
-            high = middle
-        else:
-            low = middle + 1
-    server = servers[low if low < count else 0]
+    position = count_before(servers, count, int(shared[0]))  # the first eligible server after the previous one
+    server = servers[position if position < count else 0]
     shared[0] = server + 1.0
     return server

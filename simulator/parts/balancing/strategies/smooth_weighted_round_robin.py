@@ -3,7 +3,9 @@
 from typing import Literal
 
 from simulator.engine.words import N_
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.credits import take_turn
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.options import Option
 
 
@@ -19,14 +21,7 @@ class SmoothWeightedRoundRobin(Option):
                    "For example, servers a, b and c with weights 5, 1 and 1 are picked in the order a a b a c a a. Does not react to "
                    "the current load."),
     source="NGINX 1.27, ngx_http_upstream_module, round robin with weight (ngx_http_upstream_get_peer)",
+    index=Index(follows_load=False, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    best, total = servers[0], 0.0
-    for i in range(count):
-        server = servers[i]
-        memory[server, 0] += weight[server]
-        total += weight[server]
-        if memory[server, 0] > memory[best, 0]:
-            best = server
-    memory[best, 0] -= total
-    return best
+    return take_turn(servers, count, in_flight, weight, memory, shared, False)

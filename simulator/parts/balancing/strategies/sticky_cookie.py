@@ -4,8 +4,10 @@ from typing import Literal
 
 from simulator.engine.chance import below
 from simulator.engine.words import N_
-from simulator.parts.balancing.proxy_hashes import is_among
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.proxy_hashes import count_before, is_among
+from simulator.parts.balancing.ranking import find_least_busy
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.options import Option, quantity
 
 FIRST = ("round_robin", "random", "least_connections")
@@ -21,18 +23,12 @@ class StickyCookie(Option):
 
 def first_choice(k, servers, count, in_flight, shared, how, key):
     """A server for a source without a cookie."""
-    best = servers[0]
     if how == 1.0:
         return servers[below(key, k * 64, count)]
     if how == 2.0:
-        for i in range(1, count):
-            if in_flight[servers[i]] < in_flight[best]:
-                best = servers[i]
-        return best
-    for i in range(count):
-        if servers[i] >= shared[0]:
-            best = servers[i]
-            break
+        return find_least_busy(shared, servers, count, in_flight)
+    position = count_before(servers, count, int(shared[0]))
+    best = servers[position if position < count else 0]
     shared[0] = best + 1.0
     return best
 
@@ -48,6 +44,7 @@ def first_choice(k, servers, count, in_flight, shared, how, key):
     source="HAProxy 3.0, cookie <name> insert indirect, with option redispatch",
     cookies=True,
     params=lambda config: (FIRST.index(config.first),),
+    index=Index(follows_load=True, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
     if source < len(table) and table[source] > 0 and is_among(servers, count, table[source] - 1):

@@ -4,8 +4,11 @@ from typing import Literal
 
 from simulator.engine.chance import uniform
 from simulator.engine.words import N_
+from simulator.parts.balancing.changes import get_change, note_change
+from simulator.parts.balancing.forest import CELLS_PER_SERVER
+from simulator.parts.balancing.ranking import begin_ranking, finish_ranking, set_rank
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
-from simulator.parts.balancing.strategies import strategy
+from simulator.parts.balancing.strategies import Index, strategy
 from simulator.parts.options import Option
 
 DEADLINE = 0
@@ -20,12 +23,22 @@ class TraefikRoundRobin(Option):
     name: Literal["traefik_round_robin"] = "traefik_round_robin"
 
 
+def find_deadline(server: int, weight: Floats, memory: Rows, shared: Cells, key: int) -> float:
+    """A server's deadline, or its next one if that has passed."""
+    if memory[server, DEADLINE] > shared[0]:
+        return memory[server, DEADLINE]
+    turns = int(shared[0] * weight[server]) + 1
+    deadline: float = (turns + TIE * uniform(key, -1 - server)) / weight[server]
+    return deadline
+
+
 @strategy(
     config=TraefikRoundRobin,
     title=N_("Traefik weighted round robin"),
     family=N_("Random or round robin"),
     description=N_("Schedules each server at intervals of 1 / weight, and picks the earliest deadline. Light servers come in a row."),
     source="Traefik 3.7, strategy wrr (loadbalancer/wrr/wrr.go)",
+    index=Index(follows_load=False, cells_per_server=CELLS_PER_SERVER),
 )
 def pick(
     k: int,
@@ -43,14 +56,15 @@ def pick(
     key: int,
 ) -> int:
     """A server that was unavailable has lost its turns."""
-    best = servers[0]
-    for i in range(count):
-        server = servers[i]
-        if memory[server, DEADLINE] <= shared[0]:
-            turns = int(shared[0] * weight[server]) + 1
-            memory[server, DEADLINE] = (turns + TIE * uniform(key, -1 - server)) / weight[server]
-        if memory[server, DEADLINE] < memory[best, DEADLINE]:
-            best = server
+    while True:
+        for i in range(begin_ranking(shared, servers, count)):
+            server = get_change(shared, servers, i)
+            memory[server, DEADLINE] = find_deadline(server, weight, memory, shared, key)
+            set_rank(shared, server, memory[server, DEADLINE], 0.0)
+        best = finish_ranking(shared)
+        note_change(shared, best)
+        if find_deadline(best, weight, memory, shared, key) == memory[best, DEADLINE]:  # else it tied with the last turn
+            break
     shared[0] = memory[best, DEADLINE]
     memory[best, DEADLINE] += 1.0 / weight[best]
     return best

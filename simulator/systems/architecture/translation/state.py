@@ -270,6 +270,8 @@ def _balancing_arrays(program: Program, seed: int, components: Table[Component],
     truth = np.zeros((max(1, len(load_aware)), len(nodes), TRUTH_COLUMNS))
     truth[:, :, SLOTS] = nodes["cores"]
     nodes["slots"] = np.where(np.isin(nodes["component"], targets), nodes["cores"], 0)
+    most_instances = int(np.bincount(nodes["component"], minlength=1).max())
+    index_cells = max((strategy.count_index_cells(most_instances) for strategy in program.strategies), default=0)
     nodes["first"] = np.cumsum(nodes["slots"]) - nodes["slots"]
     return _BalancingArrays(
         links=table_of(Link, links),
@@ -281,7 +283,7 @@ def _balancing_arrays(program: Program, seed: int, components: Table[Component],
         slots=new_table(CoreSlot, max(1, int(nodes["slots"].sum()))),
         table=np.zeros((len(links), max((link.table_size for link in links), default=0)), np.int64),
         memory=np.zeros((len(links), len(nodes), MEMORY_COLUMNS)),
-        shared=np.zeros((len(links), SHARED_CELLS)),
+        shared=np.zeros((len(links), SHARED_CELLS + index_cells)),
         params=params,
     )
 

@@ -7,6 +7,7 @@ to the power of 1 / aggression), time at least 1 s); Finagle 22.12, RetryBudget 
 
 from simulator.engine.chance import exp, log
 from simulator.engine.clock import S
+from simulator.systems.load_balancer.kernel.change_log import log_change
 from simulator.systems.load_balancer.kernel.scheduling import plain
 from simulator.systems.load_balancer.layout import CLIENT, IN_SYSTEM, LIMITED, OVERFLOW
 
@@ -21,7 +22,7 @@ def admit(s, b, request):
         if watch.tokens < 1.0:
             return LIMITED
         watch.tokens -= 1.0
-    if guard.in_flight_most >= 0 and s.in_flight[b].sum() >= guard.in_flight_most:
+    if guard.in_flight_most >= 0 and s.fronts[b].in_flight >= guard.in_flight_most:
         return OVERFLOW
     if watch.ramping > 0:
         ramp(s, b)
@@ -42,6 +43,7 @@ def ramp(s, b):
                 share = 1.0
             share = min(1.0, max(guard.least_weight, exp(log(share) / guard.aggression)))
             s.weight[b, server] = s.full_weight[server] * share
+            log_change(s, b, server)
 
 
 @plain

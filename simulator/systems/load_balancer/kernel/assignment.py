@@ -3,6 +3,7 @@
 import numpy as np
 
 from simulator.systems.load_balancer.kernel.balancers import pin
+from simulator.systems.load_balancer.kernel.candidates import add_load
 from simulator.systems.load_balancer.kernel.connections import has_room, take_connection
 from simulator.systems.load_balancer.kernel.scheduling import inline, plain, travel, whole_of
 from simulator.systems.load_balancer.kernel.server_queues import tie
@@ -46,7 +47,7 @@ def assign(s: Kernel, r: Row, b: Index, chosen: int) -> int:
     request.server, request.in_flight, request.picked = chosen, 1, c.now
     if rules.fronted:
         pin(s, b, request)
-    s.in_flight[b, server] += 1
+    add_load(s, b, server, 1)
     if rules.cancels == ON_START and request.attempt > 0:
         tie(s, r)
     s.nodes[server].sent += s.pool[whole_of(s, r)].sent >= c.warm

@@ -4,6 +4,7 @@ import numpy as np
 
 from simulator.engine.chance import exp, log
 from simulator.engine.clock import MS, S
+from simulator.parts.balancing.changes import IS_KEPT
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions import DOWN, STATES, UP
 from simulator.systems.load_balancer.kernel.balancers import BALANCER_FROM, FAIL_OVER, LOSE_PENDING, LOSE_QUEUED
@@ -25,6 +26,12 @@ def new_fronts(config, asked: np.ndarray) -> dict:
     return {"proxy": proxy, "fronts": fronts, "cores": np.zeros((balancers, int(one["cores"])), np.int64),
             "links": _links(balancers, config.sources.population if connected else 0),
             "cached": _cached(balancers, keys), "popularity": popularity(config), "asked": asked}
+
+
+def open_change_logs(state) -> None:
+    """Let an indexed strategy know that the kernel keeps its change log, as it does for the route of all servers."""
+    if state.rules["indexed"][0]:
+        state.shared[0, :, IS_KEPT] = 1.0
 
 
 def is_fronted(config) -> bool:
@@ -145,7 +152,8 @@ def _forget_all(run, b: int) -> int:
     state.cached["expires"][b] = -1
     state.idle_pools["length"][b] = 0
     pool["entry"][pool["balancer"] == b] = 0
-    front["inside"] = front["entries"] = front["held"] = 0
+    front["inside"] = front["entries"] = front["held"] = front["in_flight"] = front["listed_until"] = 0
+    open_change_logs(state)
     front["newest"] = front["oldest"] = -1
     return int((pool["outcome"][whole] == IN_SYSTEM).sum())
 

@@ -16,6 +16,7 @@ that tries again gives up what was lost: it is the client that may try again. Co
 import numpy as np
 
 from simulator.engine.clock import S
+from simulator.parts.balancing.proxy_hashes import is_among
 from simulator.systems.load_balancer.actions import UP
 from simulator.systems.load_balancer.kernel.attempts import settle
 from simulator.systems.load_balancer.kernel.completion import awaited, forget, release
@@ -200,11 +201,9 @@ def pinned_server(s, b, request, count):
     """The server that a source's connection was given, where it may still be chosen; -1: none."""
     if not s.proxy[0].pins or request.attempt > 0 or request.source >= s.links.shape[1]:
         return -1
-    server, servers = s.links[b, request.source].server, s.pooled if request.route > 0 or s.rules[0].selects else s.eligible[b]
-    for i in range(count):
-        if servers[i] == server:
-            return server
-    return -1
+    server = s.links[b, request.source].server
+    servers = s.candidates[b] if s.rules[0].selects else s.pooled if request.route > 0 else s.eligible[b]
+    return server if server >= 0 and is_among(servers, count, server) else -1
 
 
 @plain

@@ -4,6 +4,7 @@ import numpy as np
 
 from simulator.parts.load.workload import think_time
 from simulator.systems.load_balancer.kernel.attempts import settle, unlink
+from simulator.systems.load_balancer.kernel.candidates import add_load, review
 from simulator.systems.load_balancer.kernel.counters import count_outcome
 from simulator.systems.load_balancer.kernel.health_checks import note_answer
 from simulator.systems.load_balancer.kernel.passive_checks import note_result
@@ -35,12 +36,13 @@ def forget(s, r, outcome):
     c, request = s.cells[0], s.pool[r]
     b, server = np.uint64(request.balancer), np.uint64(request.server)
     request.in_flight = 0
-    s.in_flight[b, server] -= 1
+    add_load(s, b, server, -1)
     if s.rules[0].selects:
         signal_free(s, b, request.server)
         if s.policy[0].passive:
             is_passed_on = outcome == ERROR and not (s.rules[0].several and is_retried(s, request, outcome))
-            note_result(s, request, OK if is_passed_on else outcome)
+            if note_result(s, request, OK if is_passed_on else outcome):
+                review(s, b, request.server)
     if outcome == CANCELLED:
         return
     if s.rules[0].watches and not is_uncounted_timeout(s, request, outcome):

@@ -13,6 +13,7 @@ from math import sqrt
 from simulator.engine.chance import below
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions import DOWN, DRAINING, PAUSED, REMOVED, STARTING
+from simulator.systems.load_balancer.kernel.candidates import outdate_candidates
 from simulator.systems.load_balancer.kernel.proxy_queue import signal_free
 from simulator.systems.load_balancer.kernel.queued_checks import dequeue_check, enqueue_check
 from simulator.systems.load_balancer.kernel.scheduling import later, plain
@@ -50,6 +51,7 @@ def choose(s, b):
     s.choice[b] = min(healthy, 1) if backup and s.policy[0].first_backup and not panics else healthy
     if s.rules[0].zoned:
         share_out(s, b, panics)
+    outdate_candidates(s, b)
     c.stale, c.room = 1, 0
     changed(c)
 

@@ -15,7 +15,7 @@ from simulator.parts.jit.records import MESSAGE, concatenate, empty_tree, rebuil
 from simulator.systems.load_balancer.actions import UP
 from simulator.systems.load_balancer.config.weights import set_weight, strategy_params
 from simulator.systems.load_balancer.config.workload import by_zone, drawn, has_several_attempts, names, own_groups, routes
-from simulator.systems.load_balancer.kernel.balancer_arrays import is_fronted, new_fronts
+from simulator.systems.load_balancer.kernel.balancer_arrays import is_fronted, new_fronts, open_change_logs
 from simulator.systems.load_balancer.kernel.proxy_state import NO_SOURCES, PER_SERVER, empty_lines, new_policy, selects_per_request
 from simulator.systems.load_balancer.kernel.route_state import new_routes
 from simulator.systems.load_balancer.kernel.server_health import STANDING, new_bucket, new_guard, new_standing, new_watch
@@ -93,6 +93,7 @@ def _unsown(config, asked: np.ndarray, keep: bool) -> State:
         alarms=np.zeros((rows, ALARMS * int(rules["timed"][0])), ALARM),
         histogram=np.zeros((BUCKETS, 2), np.int64), rows=np.zeros((ROWS if keep else 0, len(ROW)), np.int64),
         eligible=np.zeros((balancers, 0), np.int64), choice=np.zeros(balancers, np.int64),
+        candidates=np.zeros((balancers, 0), np.int64),
         in_flight=np.zeros((balancers, 0), np.int64), full_weight=np.zeros(0),
         weight=np.zeros((balancers, 0)), standing=np.zeros((balancers, 0), STANDING), watch=new_watch(config),
         bucket=new_bucket(config), guards=new_guard(config), truth=truth,
@@ -110,6 +111,7 @@ def _unsown(config, asked: np.ndarray, keep: bool) -> State:
     state.eligible[:], state.choice[:] = np.arange(len(servers)), len(servers)
     state.nodes["backup"], state.nodes["disabled"] = zip(*((group.backup, group.disabled) for group, _index in servers), strict=True)
     state.cells["refresh"] = state.rules["zoned"] | state.rules["selects"]
+    open_change_logs(state)
     return state
 
 
@@ -136,6 +138,7 @@ def with_servers(state: State, servers: list[tuple], now_ns: int) -> State:
     return state._replace(
         nodes=_joined(state.nodes, nodes), slots=slots, tree=_grown_tree(state, len(slots)),
         memory=_wider(state.memory, count, 2), truth=truth,
+        shared=_wider(state.shared, count * int(state.rules["index_cells"][0]), 2), candidates=_wider(state.candidates, count, 1),
         in_flight=_wider(state.in_flight, count, 1), eligible=_wider(state.eligible, count, 1),
         pooled=np.zeros(first + count, np.int64), full_weight=np.concatenate([state.full_weight, weights]),
         weight=np.concatenate([state.weight, np.tile(weights, (balancers, 1))], axis=1),
@@ -213,6 +216,8 @@ def _cells(config, keep: bool, rows: int) -> np.ndarray:
 def _rules(config) -> np.ndarray:
     rules, strategy = np.zeros(1, RULES), named(config.strategy.name)
     rules["observes"], rules["serves"], rules["truthful"] = strategy.learns, strategy.serves, strategy.truthful
+    if strategy.index:
+        rules["indexed"], rules["follows_load"], rules["index_cells"] = 1, strategy.index.follows_load, strategy.index.cells_per_server
     rules["tables"] = strategy.build is not None
     rules["fronted"], rules["selects"] = is_fronted(config), selects_per_request(config)
     rules["narrows"] = rules["selects"] * (strategy.build is None or strategy.table_use != "whole")

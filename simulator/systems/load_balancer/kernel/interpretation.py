@@ -78,7 +78,7 @@ def _attach_strategy(s: Any, strategy: Strategy, tables: int, narrows: int, key:
     convert = _identity if all(map(only_indexes, (strategy.pick, strategy.observe, strategy.served))) else np.asarray
 
     def pick(draws: int, source: int, b: int, route: int, count: int) -> int:
-        servers = s.pooled if route > 0 or narrows else s.eligible[b]
+        servers = s.candidates[b] if narrows else s.pooled if route > 0 else s.eligible[b]
         return int(
             strategy.pick(
                 draws,

@@ -23,8 +23,20 @@ EPOCH_S = 1_000_000
 @plain
 def second(s: Kernel) -> int:
     """The proxy's clock."""
+    return EPOCH_S + (s.cells[0].now + draw_phase(s)) // S
+
+
+@plain
+def find_next_second(s: Kernel) -> int:
+    """The time at which the proxy's clock ticks next."""
+    return (second(s) - EPOCH_S + 1) * S - draw_phase(s)
+
+
+@plain
+def draw_phase(s: Kernel) -> int:
+    """How far the proxy's clock is into a second at time 0."""
     phase: int = below(s.guards[0].check_out_key, -1, S)
-    return EPOCH_S + (s.cells[0].now + phase) // S
+    return phase
 
 
 @plain
@@ -35,18 +47,22 @@ def is_suspended(s: Kernel, b: Index, server: Index) -> bool:
 
 
 @plain
-def note_choice(s: Kernel, b: Index, server: Index) -> None:
-    """Balancer b sends an attempt to a server."""
+def note_choice(s: Kernel, b: Index, server: Index) -> bool:
+    """Balancer b sends an attempt to a server. Returns whether the server may be suspended now."""
     standing, now = s.standing[b, server], second(s)
     if now - standing.checked_at > s.groups[np.uint64(s.nodes[server].group)].fail_timeout:
         standing.checked_at = now
+    return standing.suspended != 0
 
 
 @plain
-def note_result(s: Kernel, request: Attempt, outcome: int) -> None:
-    """An attempt has ended. A timeout is the server's failure only if it is the balancer's own, not the client's."""
+def note_result(s: Kernel, request: Attempt, outcome: int) -> bool:
+    """An attempt has ended. Returns whether its server's suspension may have changed.
+
+    A timeout is the server's failure only if it is the balancer's own, not the client's.
+    """
     if len(s.nodes) == 1:
-        return
+        return False
     rules, server = s.rules[0], np.uint64(request.server)
     standing = s.standing[np.uint64(request.balancer), server]
     timed_out = outcome == TIMED_OUT and rules.several != 0 and rules.retrier == BALANCER and request.given_up != 0
@@ -59,3 +75,5 @@ def note_result(s: Kernel, request: Attempt, outcome: int) -> None:
     if suspended != standing.suspended:
         standing.suspended = suspended
         changed(s.cells[0])
+        return True
+    return suspended != 0

@@ -9,6 +9,7 @@ Source: HAProxy 2.6, queue.c.
 
 import numpy as np
 
+from simulator.parts.balancing.proxy_hashes import is_among
 from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.proxy_state import ACCEPT, PER_SERVER, SHARED
 from simulator.systems.load_balancer.kernel.scheduling import later, plain
@@ -19,25 +20,25 @@ from simulator.systems.load_balancer.layout import ANSWERED, BALANCER, DISPATCH,
 @plain
 def is_full(s: Kernel, b: Index, server: Index) -> bool:
     """Whether balancer b has reached a server's connection limit."""
-    limit = s.groups[np.uint64(s.nodes[server].group)].max_connections
-    return 0 < limit <= s.in_flight[b, server]
+    return 0 < get_limit(s, server) <= s.in_flight[b, server]
+
+
+@plain
+def get_limit(s: Kernel, server: Index) -> int:
+    """A server's connection limit; 0 if it has none."""
+    return s.groups[np.uint64(s.nodes[server].group)].max_connections
 
 
 @plain
 def is_eligible(s: Kernel, b: Index, server: int) -> bool:
     """Whether a server is in balancer b's rotation."""
-    found = False
-    for i in range(s.choice[b]):
-        found |= s.eligible[b, i] == server
-    return found
+    return is_among(s.eligible[b], s.choice[b], server)
 
 
 @plain
 def can_accept(s: Kernel, b: Index) -> bool:
     """Whether balancer b is below its limit of client connections."""
-    load = s.fronts[b].queued - s.lines[b, ACCEPT].length
-    for server in range(len(s.nodes)):
-        load += s.in_flight[b, server]
+    load = s.fronts[b].in_flight + s.fronts[b].queued - s.lines[b, ACCEPT].length
     return load < s.policy[0].max_in_flight
 
 
@@ -78,8 +79,11 @@ def dequeue(s: Kernel, b: Index, number: int) -> Row:
 @plain
 def signal_free(s: Kernel, b: Index, server: int) -> None:
     """A server may have a free connection."""
-    if s.fronts[b].queued > 0:
+    front = s.fronts[b]
+    if front.queued > 0:
         s.lines[b, PER_SERVER + server].freed = 1
+        front.freed_from = min(front.freed_from, server) if front.freed_to > 0 else server
+        front.freed_to = max(front.freed_to, server + 1)
         wake(s, b)
 
 
@@ -98,20 +102,23 @@ def dispatch(s: Kernel) -> tuple[Row, int]:
     """(row, stage) of one attempt that can leave its queue; stage WAITING if there is none. Its `line` then names its server."""
     s.cells[0].dispatching = 0
     for b in range(len(s.fronts)):
-        if s.fronts[b].signalled == 0:
+        front = s.fronts[b]
+        if front.signalled == 0:
             continue
-        for server in range(len(s.nodes)):
+        for server in range(front.freed_from, front.freed_to):
             number = line_to_serve(s, b, server) if s.lines[b, PER_SERVER + server].freed else -1
             if number >= 0:
                 r = dequeue(s, b, number)
                 s.pool[r].line = PER_SERVER + server
+                front.freed_from = server
                 wake(s, b)
                 return r, QUEUED
             s.lines[b, PER_SERVER + server].freed = 0
+        front.freed_to = 0
         if s.lines[b, ACCEPT].head >= 0 and can_accept(s, b):
             wake(s, b)
             return dequeue(s, b, ACCEPT), QUEUED
-        s.fronts[b].signalled = 0
+        front.signalled = 0
     return np.uint64(0), WAITING
 
 

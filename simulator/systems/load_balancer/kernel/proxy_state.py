@@ -12,8 +12,8 @@ from simulator.parts.jit.records import record
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.config import Config
 
-POLICY = record("queues queue_limit queue_timeout max_in_flight when_full first_backup passive limits_connections")
-"""Constants of a run; times in ns, -1 for no limit."""
+POLICY = record("queues queue_limit queue_timeout max_in_flight when_full first_backup passive skips_full has_backups disabled")
+"""Constants of a run; times in ns, -1 for no limit. skips_full: full servers are no candidates. disabled: the number of such servers."""
 
 LINE = record("head tail length freed")
 """A FIFO queue of attempts in a balancer, linked by `next`. freed: its server may have a free connection and has not looked for work."""
@@ -45,7 +45,10 @@ def new_policy(config: Config) -> NDArray[np.void]:
     policy["max_in_flight"] = -1 if queue.max_in_flight is None else queue.max_in_flight
     policy["when_full"] = WHEN_FULL.index(named(config.strategy.name).when_full)
     policy["first_backup"], policy["passive"] = config.first_backup_only, config.passive.on
-    policy["limits_connections"] = any(group.max_connections for group in config.servers)
+    has_limits = any(group.max_connections for group in config.servers)
+    policy["skips_full"] = has_limits and (not queue.on or policy["when_full"][0] == SKIP_FULL)
+    policy["has_backups"] = any(group.backup for group in config.servers)
+    policy["disabled"] = sum(group.count for group in config.servers if group.disabled)
     return policy
 
 

@@ -9,6 +9,7 @@ Sources: NGINX 1.22, ngx_http_upstream.c; HAProxy 3.3, stream.h (stream_choose_r
 
 import numpy as np
 
+from simulator.systems.load_balancer.kernel.candidates import add_load
 from simulator.systems.load_balancer.kernel.proxy_queue import is_eligible, signal_free
 from simulator.systems.load_balancer.kernel.proxy_state import REDISPATCH, SAME_SERVER, UNTRIED, WAIT_FOR_SERVER
 from simulator.systems.load_balancer.kernel.scheduling import later, plain
@@ -31,14 +32,29 @@ def note_tried(whole: Attempt, server: int) -> None:
 
 
 @plain
+def count_tried(whole: Attempt) -> int:
+    """The number of servers that a request has tried."""
+    count = 0
+    while count < 2 * SERVERS_PER_WORD and get_tried(whole, count) >= 0:
+        count += 1
+    return count
+
+
+@plain
+def get_tried(whole: Attempt, i: int) -> int:
+    """One of the servers that a request has tried, or -1 if they are fewer."""
+    if i < SERVERS_PER_WORD:
+        return (whole.tried_low >> SERVER_BITS * i & SERVER_MASK) - 1
+    return (whole.tried_high >> SERVER_BITS * (i - SERVERS_PER_WORD) & SERVER_MASK) - 1
+
+
+@plain
 def was_tried(whole: Attempt, server: int) -> bool:
     """Whether a request has tried a server."""
-    low, high = whole.tried_low, whole.tried_high
-    while low > 0:
-        if low & SERVER_MASK == server + 1 or high & SERVER_MASK == server + 1:
-            return True
-        low, high = low >> SERVER_BITS, high >> SERVER_BITS
-    return False
+    found = False
+    for i in range(count_tried(whole)):
+        found |= get_tried(whole, i) == server
+    return found
 
 
 @plain
@@ -49,10 +65,7 @@ def may_retry(s: Kernel, whole: Attempt, answer: int) -> bool:
         return False
     if route.target != UNTRIED:
         return True
-    enabled = 0
-    for server in range(len(s.nodes)):
-        enabled += 1 - s.nodes[server].disabled
-    return whole.made < enabled or (answer == RESET and len(s.nodes) == 1)
+    return whole.made < len(s.nodes) - s.policy[0].disabled or (answer == RESET and len(s.nodes) == 1)
 
 
 @plain
@@ -72,7 +85,7 @@ def plan_retry(s: Kernel, failed: Attempt, whole: Attempt, answer: int, backoff:
             whole.avoids = server
             return backoff if several else wait
     whole.stays_at, whole.stays_on_route = server, failed.route
-    s.in_flight[b, server] += 1
+    add_load(s, b, server, 1)
     later(s, c, c.now + wait, SLOT_RELEASE, (s.fronts[b].epoch << BALANCER_BITS | failed.balancer) << SERVER_BITS | server)
     return wait
 
@@ -91,5 +104,5 @@ def release_slot(s: Kernel, what: int) -> None:
     """A retry gives up the connection slot that it kept, just before it starts, unless its balancer has crashed since."""
     b, server = (what >> SERVER_BITS) & BALANCER_MASK, what & SERVER_MASK
     if s.fronts[b].epoch == what >> (SERVER_BITS + BALANCER_BITS):
-        s.in_flight[b, server] -= 1
+        add_load(s, b, server, -1)
         signal_free(s, b, server)

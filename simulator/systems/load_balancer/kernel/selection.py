@@ -1,8 +1,10 @@
 """Server selection as in NGINX and HAProxy, where the candidates depend on the request. Compiled by Numba.
 
-The candidates, in `pooled`, are the servers in rotation that the request has not tried, that passive checks have not suspended and,
-depending on the strategy, that are not full. If none is left, the backup servers are filtered in the same way.
+The servers that a request has tried are withdrawn from its balancer's candidates (candidates.py) while the strategy chooses. If none is
+left, the backup servers are filtered in the same way.
 """
+
+from collections.abc import Sequence
 
 import numpy as np
 
@@ -11,15 +13,19 @@ from simulator.parts.balancing.proxy_hashes import is_among
 from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.assignment import assign, find_route
 from simulator.systems.load_balancer.kernel.balancers import at_once, is_lost, is_own, pinned_server
+from simulator.systems.load_balancer.kernel.candidates import list_pooled, list_rotation, review, withdraw
 from simulator.systems.load_balancer.kernel.completion import awaited, release
 from simulator.systems.load_balancer.kernel.health_checks import is_healthy
 from simulator.systems.load_balancer.kernel.passive_checks import is_suspended, note_choice
 from simulator.systems.load_balancer.kernel.proxy_queue import can_accept, enqueue, is_full, signal_free
 from simulator.systems.load_balancer.kernel.proxy_state import ACCEPT, PER_SERVER, SHARED, SKIP_FULL, UNTRIED, WAIT_FOR_ANY
-from simulator.systems.load_balancer.kernel.retry_targets import note_tried, was_tried
+from simulator.systems.load_balancer.kernel.retry_targets import count_tried, get_tried, note_tried, was_tried
 from simulator.systems.load_balancer.kernel.scheduling import draws, plain, whole_of
 from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel, Row
 from simulator.systems.load_balancer.layout import ANSWERED, BALANCER, LOST, NO_SERVER, OVERFLOW, TRY_TIMEOUT
+
+ONLY_FULL = -1
+"""In place of the number of candidates: there would be some, but they are full."""
 
 
 @plain
@@ -57,34 +63,37 @@ def select(s: Kernel, r: Row, b: Row) -> int:
         request.route = whole.stays_on_route
         return send_or_wait(s, r, b, whole.stays_at, PER_SERVER + whole.stays_at)
     count = list_candidates(s, b, request, whole)
-    if count <= 0:
-        request.answer = OVERFLOW if count < 0 else NO_SERVER
+    shares_line = policy.queues != 0 and policy.when_full == SKIP_FULL and request.route == 0
+    if shares_line and count != 0 and (count == ONLY_FULL or s.lines[b, SHARED].head >= 0):
+        for i in range(count):
+            signal_free(s, b, s.candidates[b, i])
+        restore_tried(s, b, whole)
+        return enqueue(s, r, b, SHARED)
+    server = choose_candidate(s, b, request, whole.avoids if is_retry else -1) if count > 0 else -1
+    restore_tried(s, b, whole)
+    if server < 0:
+        request.answer = OVERFLOW if count == ONLY_FULL else NO_SERVER
         return ANSWERED
-    if policy.queues and policy.when_full == SKIP_FULL:
-        free = keep_free(s, b, count)
-        if request.route == 0 and (free == 0 or s.lines[b, SHARED].head >= 0):
-            for i in range(free):
-                signal_free(s, b, s.pooled[i])
-            return enqueue(s, r, b, SHARED)
-        count = free if free > 0 else count
-    server = choose_candidate(s, b, request, count, whole.avoids if is_retry else -1)
     return send_or_wait(s, r, b, server, SHARED if policy.when_full == WAIT_FOR_ANY else PER_SERVER + server)
 
 
 @plain
 def list_candidates(s: Kernel, b: Row, request: Attempt, whole: Attempt) -> int:
-    """Set an attempt's route, put its candidates into `pooled` and return their number; -1 if there are only full servers and no queue."""
+    """Set an attempt's route and its candidates. Returns their number, or ONLY_FULL."""
     request.route, count = 0, s.choice[b]
     if s.rules[0].routed or s.rules[0].zoned:
         count = find_route(s, b, request)
     if request.route > 0:
-        return keep_usable(s, b, whole, count)
-    for i in range(count):
-        s.pooled[i] = s.eligible[b, i]
-    primaries = keep_usable(s, b, whole, count)
-    if primaries > 0:
+        list_pooled(s, b, count)
+        kept = keep_untried(s, b, whole, s.pooled, count)
+        return list_full(s, b, whole, count) if kept == ONLY_FULL and s.policy[0].queues else kept
+    list_rotation(s, b)
+    primaries = keep_untried(s, b, whole, s.eligible[b], count)
+    if primaries > 0 or not s.policy[0].has_backups or (primaries == ONLY_FULL and s.policy[0].queues):
         return primaries
-    backups = keep_usable(s, b, whole, list_backups(s, b))
+    count = list_backups(s, b)
+    list_pooled(s, b, count)
+    backups = keep_untried(s, b, whole, s.pooled, count)
     return backups if backups != 0 else primaries
 
 
@@ -100,80 +109,56 @@ def list_backups(s: Kernel, b: Row) -> int:
 
 
 @plain
-def keep_usable(s: Kernel, b: Row, whole: Attempt, count: int) -> int:
-    """Remove tried and suspended servers from `pooled`, and full ones if there is no queue. Returns what list_candidates does."""
-    policy, kept = s.policy[0], count
-    if policy.passive:
-        kept = keep_unsuspended(s, b, kept)
-    if whole.tried_low > 0 and s.routes[np.uint64(whole.via)].target == UNTRIED:
-        kept = keep_untried(s, whole, kept)
-    if policy.queues or kept == 0:
-        return kept
-    free = keep_free(s, b, kept)
-    return free if free > 0 else -1
-
-
-@plain
-def keep_unsuspended(s: Kernel, b: Row, count: int) -> int:
-    """Remove the servers that passive checks have suspended from `pooled`, and return the number left."""
-    kept = 0
+def list_full(s: Kernel, b: Row, whole: Attempt, count: int) -> int:
+    """Make the full ones of the first `count` servers in `pooled` the candidates, to wait for one of them. Returns their number."""
+    front = s.fronts[b]
     for i in range(count):
-        server = s.pooled[i]
-        if not is_suspended(s, b, np.uint64(server)):
-            s.pooled[kept] = server
-            kept += 1
-    return kept
+        if is_open_to(s, b, whole, s.pooled[i]):
+            s.candidates[b, front.candidates] = s.pooled[i]
+            front.candidates += 1
+    return front.candidates
 
 
 @plain
-def keep_untried(s: Kernel, whole: Attempt, count: int) -> int:
-    """Remove the servers that a request has tried from `pooled`, and return the number left."""
-    kept = 0
-    for i in range(count):
-        if not was_tried(whole, s.pooled[i]):
-            s.pooled[kept] = s.pooled[i]
-            kept += 1
-    return kept
+def keep_untried(s: Kernel, b: Row, whole: Attempt, servers: Sequence[int], count: int) -> int:
+    """Withdraw the servers that a request has tried. Returns what list_candidates does. servers[:count]: where the candidates are from."""
+    for i in range(count_tried(whole)):
+        withdraw(s, b, get_tried(whole, i))
+    if s.fronts[b].candidates == 0 and s.policy[0].skips_full:
+        for i in range(count):
+            if is_open_to(s, b, whole, servers[i]):
+                return ONLY_FULL
+    return s.fronts[b].candidates
 
 
 @plain
-def keep_free(s: Kernel, b: Row, count: int) -> int:
-    """Remove full servers from `pooled` and return the number left. If that is 0, `pooled` is unchanged."""
-    if not s.policy[0].limits_connections:
-        return count
-    kept = 0
-    for i in range(count):
-        if not is_full(s, b, s.pooled[i]):
-            s.pooled[kept] = s.pooled[i]
-            kept += 1
-    return kept
+def restore_tried(s: Kernel, b: Row, whole: Attempt) -> None:
+    """Undo keep_untried."""
+    for i in range(count_tried(whole)):
+        review(s, b, get_tried(whole, i))
 
 
 @plain
-def keep_others(s: Kernel, count: int, avoided: int) -> int:
-    """Remove one server from `pooled`, if it is there, and return the number left."""
-    kept = 0
-    for i in range(count):
-        if s.pooled[i] != avoided:
-            s.pooled[kept] = s.pooled[i]
-            kept += 1
-    return kept
+def is_open_to(s: Kernel, b: Row, whole: Attempt, server: int) -> bool:
+    """Whether a request could use a server that has a free connection."""
+    return not is_suspended(s, b, np.uint64(server)) and not was_tried(whole, server)
 
 
 @plain
-def choose_candidate(s: Kernel, b: Row, request: Attempt, count: int, avoided: int) -> int:
+def choose_candidate(s: Kernel, b: Row, request: Attempt, avoided: int) -> int:
     """Ask the strategy, without the avoided server if there are others. A lookup table may still return that one, but no other outsider."""
-    rules = s.rules[0]
-    kept = keep_others(s, count, avoided) if avoided >= 0 and count > 1 else count
-    server: int = pinned_server(s, b, request, kept) if rules.fronted else -1
-    if server >= 0:
-        return server
-    source = s.sources[1, request.k] if request.k < s.sources.shape[1] else request.source
-    server = s.pick(draws(request), source, b, request.route, kept if rules.narrows else s.choice[b])
-    if server == avoided or is_among(s.pooled, kept, server):
-        return server
-    position: int = hashed(rules.strategy_key, source)
-    return s.pooled[position % kept]
+    rules, front = s.rules[0], s.fronts[b]
+    if avoided >= 0 and front.candidates > 1:
+        withdraw(s, b, avoided)
+    server: int = pinned_server(s, b, request, front.candidates) if rules.fronted else -1
+    if server < 0:
+        source = s.sources[1, request.k] if request.k < s.sources.shape[1] else request.source
+        server = s.pick(draws(request), source, b, request.route, front.candidates if rules.narrows else s.choice[b])
+        if server != avoided and not is_among(s.candidates[b], front.candidates, server):
+            server = s.candidates[b, hashed(rules.strategy_key, source) % front.candidates]
+    if avoided >= 0:
+        review(s, b, avoided)
+    return server
 
 
 @plain
@@ -193,6 +178,6 @@ def send(s: Kernel, r: Row, b: Row, server: int) -> int:
     policy = s.policy[0]
     if s.rules[0].several and s.rules[0].fan_out == 1 and s.routes[np.uint64(s.pool[r].via)].target == UNTRIED:
         note_tried(s.pool[whole_of(s, r)], server)
-    if policy.passive:
-        note_choice(s, b, server)
+    if policy.passive and note_choice(s, b, server):
+        review(s, b, server)
     return assign(s, r, b, server)

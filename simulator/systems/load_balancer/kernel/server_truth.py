@@ -16,6 +16,7 @@ from simulator.parts.balancing.slots import LONGEST, add_work, remove_work
 from simulator.parts.balancing.strategies import BUSY_UNTIL, LOAD, SLOTS, WORKED, WORKED_AT
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions import DOWN, PAUSED, REMOVED, STARTING
+from simulator.systems.load_balancer.kernel.change_log import log_notes
 from simulator.systems.load_balancer.kernel.scheduling import plain
 
 HALTED, RESUMED, GONE, BACK = range(4)
@@ -45,6 +46,7 @@ def note_departure(s, r):
     node, truth = s.nodes[server], s.truth[server]
     note_work(truth, now)
     truth[LOAD] -= 1.0
+    log_notes(s, request.server)
     if request.start < 0 and is_there(node):  # it leaves without having been served
         work = laws.whole(request.demand * node.stretch)
         if node.state == PAUSED:
@@ -64,6 +66,7 @@ def note_passage(s, r):
     """Attempt r was answered without taking a slot. Returns how many requests were at its server, with itself."""
     truth = s.truth[np.uint64(s.pool[r].server)]
     note_work(truth, s.cells[0].now)
+    log_notes(s, s.pool[r].server)
     return int(truth[LOAD]) + 1
 
 
@@ -104,6 +107,7 @@ def note_stop(s, node, server, now, length):
 @plain
 def note_condition(s, server, now, what):
     """A server is paused (`until` of its slots is what is left from now on), resumed, gone, or back from a crash."""
+    log_notes(s, server)
     node = s.nodes[np.uint64(server)]
     base, earliest = now if what == BACK else max(now, node.served_to), NEVER
     for i in range(node.first, node.first + node.slots):

@@ -1,7 +1,7 @@
 """Static types for the fields of layout.State that typed kernel modules use. layout.py and proxy_state.py document the fields."""
 
 from collections.abc import MutableSequence, Sequence
-from typing import Protocol, TypeVar
+from typing import Protocol, TypeVar, overload
 
 import numpy as np
 
@@ -26,6 +26,18 @@ class Grid(Protocol[Item]):
     shape: tuple[int, int]
 
     def __getitem__(self, index: tuple[Index, Index], /) -> Item: ...
+
+    def __setitem__(self, index: tuple[Index, Index], value: Item, /) -> None: ...
+
+
+class Lists(Protocol[Item]):
+    """A two-dimensional array whose rows are also used as a whole."""
+
+    @overload
+    def __getitem__(self, index: tuple[Index, Index], /) -> Item: ...
+
+    @overload
+    def __getitem__(self, index: Index, /) -> MutableSequence[Item]: ...
 
     def __setitem__(self, index: tuple[Index, Index], value: Item, /) -> None: ...
 
@@ -69,6 +81,10 @@ class Rules(Protocol):
     pool_size: int
     reuses_oldest: int
     selects: int
+    guarded: int
+    serves: int
+    indexed: int
+    follows_load: int
     tables: int
     max_age: int
     session_mean: float
@@ -92,7 +108,9 @@ class Policy(Protocol):
     when_full: int
     first_backup: int
     passive: int
-    limits_connections: int
+    skips_full: int
+    has_backups: int
+    disabled: int
 
 
 class Route(Protocol):
@@ -255,6 +273,11 @@ class Front(Protocol):
     pending: int
     queued: int
     signalled: int
+    freed_from: int
+    freed_to: int
+    in_flight: int
+    candidates: int
+    listed_until: int
     entries: int
 
 
@@ -316,7 +339,9 @@ class Kernel(Protocol):
     fronts: Array[Front]
     choice: Array[int]
     pooled: MutableSequence[int]
-    eligible: Grid[int]
+    eligible: Lists[int]
+    candidates: Lists[int]
+    shared: Grid[MutableSequence[float]]
     in_flight: Grid[int]
     sources: Grid[int]
     standing: Grid[Standing]

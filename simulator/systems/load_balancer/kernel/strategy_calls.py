@@ -21,6 +21,7 @@ class StrategyState(Protocol):
     cells: Sequence[Cells]
     rules: Sequence[Rules]
     pooled: Ints
+    candidates: Ints
     eligible: Ints
     in_flight: Ints
     table: Ints
@@ -37,7 +38,7 @@ def pick(function: Pick) -> Callable[[StrategyState, int, int, int, int, int], i
     def call(s: StrategyState, draws: int, source: int, b: int, route: int, count: int) -> int:
         c, rules = s.cells[0], s.rules[0]
         balancer, group = np.uint64(b), np.uint64(route)
-        servers = s.pooled if route > 0 or rules.narrows else s.eligible[balancer]
+        servers = s.candidates[balancer] if rules.narrows else s.pooled if route > 0 else s.eligible[balancer]
         return function(
             draws,
             c.now,

@@ -11,7 +11,6 @@ import numpy as np
 from simulator.engine.action import Action
 from simulator.engine.chance import key
 from simulator.engine.clock import MS, NEVER, S
-from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions.autoscaler import Autoscaler, Seen
 from simulator.systems.load_balancer.actions.effects import check
@@ -29,6 +28,7 @@ from tests.systems.load_balancer.oracle.connections import Upstream
 from tests.systems.load_balancer.oracle.health_checks import Guarding
 from tests.systems.load_balancer.oracle.keep_alive import IdleConnections
 from tests.systems.load_balancer.oracle.proxy import Proxy
+from tests.systems.load_balancer.oracle.scans import find_reference
 from tests.systems.load_balancer.oracle.server_queues import Queueing
 from tests.systems.load_balancer.oracle.server_truth import Knowing
 from tests.systems.load_balancer.oracle.servers import Server, Serving
@@ -49,7 +49,7 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
         self.idle = IdleConnections(config, seed)
         balancers, self._own_groups = config.balancers.count, own_groups(config)
         self.in_flight = [[0] * len(self.servers) for _ in range(balancers)]
-        self._strategy = strategies()[config.strategy.name]
+        self._strategy = find_reference(config.strategy.name)
         self._params = list(strategy_params(config))
         memory, shared, self.truth = empty_strategy_memory(len(self.servers), balancers)
         self.memory, self._shared = np.stack([memory] * routes(config)), [shared.tolist() for _ in range(routes(config))]
