@@ -44,7 +44,7 @@ PLAIN = dict.fromkeys(
 """The rule values that the lean kernel assumes."""
 SINGLE_CLASS = {"kinds": 0}
 """The additional constant if there is only one request class."""
-VARYING = ("observes", "serves", "truthful", "tables", "narrows", "population", "faulty")
+VARYING = ("observes", "serves", "truthful", "tables", "narrows", "indexed", "follows_load", "index_cells", "population", "faulty")
 """The rules that differ between the strategies and faults of a stress test, which should need only one kernel."""
 _INTEGERS = [name for name in RULES.names or () if RULES[name].kind == "i"]
 """They are the first fields of the record."""
