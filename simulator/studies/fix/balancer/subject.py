@@ -1,5 +1,8 @@
 """The search for a fix in a load balancer: the functions of subjects.Subject."""
 
+from collections.abc import Callable
+from functools import lru_cache, partial
+
 from simulator.engine.clock import S
 from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.document import ScenarioDocument
@@ -25,6 +28,10 @@ from simulator.studies.study import Beat, Inputs, Performed
 
 FEW_STEPS = 12
 """Samples cost a quarter of a small run. The search needs them only to see that a queue keeps growing."""
+KEPT_CANDIDATES = 64
+
+_latest: list[tuple[Candidates, Callable[[Candidate], ScenarioDocument | None]]] = []
+"""The candidates of the latest search, with a cache of their scenarios."""
 
 
 plan = plan_search
@@ -49,11 +56,9 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
 
 def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, task: Task, inputs: Inputs, beat: Beat) -> Performed:
     """See Subject."""
-    details, applied = plan["details"], _build_candidates(document, plan, setup).apply(task.candidate)
-    if applied is None:
+    details, changed = plan["details"], _find_scenario(_build_candidates(document, plan, setup), task.candidate)
+    if changed is None:
         return Performed(None, 0, 0)
-    # The record of the file is large, and does not affect a run.
-    changed = with_options(document.model_copy(update={"proxy": None}), applied.config.model_dump(mode="json"))
     runners = Runners(inputs, beat, STEPS if task.phase == "confirm" else FEW_STEPS)
     seeds = plan["seeds"][task.phase]
     return runners.finish([measure_in_range(changed, details, setup, task, test, seeds, runners) for test in task.tests])
@@ -72,6 +77,23 @@ def watch(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, 
     times_ns = [action.at_ns for action in read_actions(scenario["actions"])] or [0]
     until_ns = max(times_ns) if max(times_ns) > min(times_ns) else round(scenario["duration_s"] * S)
     return Watched(add_origin(changed, scenario), [], (min(times_ns) + until_ns) // 2)
+
+
+def _find_scenario(candidates: Candidates, candidate: Candidate) -> ScenarioDocument | None:
+    """A candidate is in many tasks, and patching the proxy's file for it takes longer than most of them."""
+    known, build = _latest[0] if _latest else (None, None)
+    if build is None or known != candidates:
+        build = lru_cache(KEPT_CANDIDATES)(partial(_apply, candidates))
+    _latest[:] = [(candidates, build)]  # the next task usually has the same objects, which compare faster
+    return build(candidate)
+
+
+def _apply(candidates: Candidates, candidate: Candidate) -> ScenarioDocument | None:
+    applied = candidates.apply(candidate)
+    if applied is None:
+        return None
+    # The record of the file is large, and does not affect a run.
+    return with_options(candidates.document.model_copy(update={"proxy": None}), applied.config.model_dump(mode="json"))
 
 
 def _restore(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, candidate: Candidate) -> Applied:
