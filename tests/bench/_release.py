@@ -1,18 +1,24 @@
 """Unpacks an earlier commit from the git history and runs Python in it, so that a benchmark can measure it beside the current code."""
 
+import json
 import os
 import subprocess
 import sys
 import tarfile
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from io import BytesIO
 from pathlib import Path
 
 CURRENT = Path(__file__).resolve().parents[2]
 RELEASE = "fccde2f"
+LATEST = "942635201"
+ONE_BACKEND = {"DISTVIZ_BACKEND": "wasm"}
+"""The default. A process that keeps working would switch to Numba if its kernel happened to be cached."""
 SOURCES = ("distviz", "simulator", "templates", "static", "manage.py", "pyproject.toml")
+
+Worker = Callable[..., list]
 
 
 @contextmanager
@@ -51,3 +57,15 @@ def start(folder: Path, *arguments: str, extra: Mapping[str, str] | None = None)
     return subprocess.Popen(
         [sys.executable, *arguments], cwd=folder, env=environment(folder, extra), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     )
+
+
+@contextmanager
+def converse(folder: Path, script: Path) -> Iterator[Worker]:
+    """Start a script with the product of `folder`. The function sends it its arguments as a line of JSON, and returns the next line."""
+
+    def call(*arguments: object) -> list:
+        print(json.dumps(arguments), file=process.stdin, flush=True)
+        return json.loads(process.stdout.readline())
+
+    with start(folder, str(script), extra=ONE_BACKEND) as process:
+        yield call
