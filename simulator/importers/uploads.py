@@ -3,6 +3,7 @@
 import re
 from typing import BinaryIO
 
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.importers.compose import scenario_of_compose
 from simulator.importers.deployments import read_deployment
@@ -35,7 +36,8 @@ def scenario_of_file(
     name = _ENDINGS.sub("", "".join(character for character in filename if character.isprintable())).strip() or "file"
     kind = supported_kind(file, filename) or "traces"
     if kind == "traces":
-        document, remarks = _of_traces(file, name, cores, sampling_rate, threads, pools)
+        with rare_collections():  # each span becomes dozens of objects, which all stay
+            document, remarks = _of_traces(file, name, cores, sampling_rate, threads, pools)
     else:
         document, remarks = _of_deployment(file, kind, name, cores, rate_per_s)
     try:

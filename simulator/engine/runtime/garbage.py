@@ -1,4 +1,4 @@
-"""Keeps Python's cycle collector out of runs.
+"""Keeps Python's cycle collector out of runs, and out of other work that makes many objects and little garbage.
 
 A run makes almost no cyclic garbage while it lasts, but a finished one is a single large cycle: nodes, links and the cluster refer to
 each other. Code that runs many seeds breaks that cycle, because reference counting frees it faster than the collector, and at once.
@@ -7,8 +7,10 @@ each other. Code that runs many seeds breaks that cycle, because reference count
 import gc
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import TYPE_CHECKING
 
-from simulator.engine.cluster import Cluster
+if TYPE_CHECKING:
+    from simulator.engine.cluster import Cluster
 
 GARBAGE_AFTER = 50_000
 """New objects after which the collector runs during a simulation. Python's default is 700."""
@@ -28,7 +30,7 @@ def rare_collections() -> Iterator[None]:
         gc.set_threshold(*before)
 
 
-def break_cycles(cluster: Cluster, *observers: object) -> None:
+def break_cycles(cluster: "Cluster", *observers: object) -> None:
     """Make a finished cluster and its observers unusable, so that they are freed with their last reference."""
     for node in cluster.ordered:
         for link in node.links.values():

@@ -3,7 +3,6 @@
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Sequence
 from itertools import accumulate
-from typing import NamedTuple
 
 import numpy as np
 
@@ -19,11 +18,8 @@ _MIN_PAUSE_SHARE = 0.01
 _MAX_NS = 1 << 62
 
 
-class _Occurrences(NamedTuple):
-    """The activities with one key in one visit, earliest first."""
-
-    activities: list[Activity]
-    end_ns: int
+_Occurrences = list[Activity]
+"""The activities with one key in one visit, earliest first."""
 
 
 def steps(visits: Sequence[Visit]) -> tuple[Step, ...]:
@@ -34,17 +30,15 @@ def steps(visits: Sequence[Visit]) -> tuple[Step, ...]:
 class _Steps:
     def __init__(self, visits: Sequence[Visit]):
         self.visits = visits
-        self.series = arranged(visits)
+        per_visit = [sorted(visit.calls + visit.work) for visit in visits]
+        self.series = arranged(per_visit)
         self.occurrences_by_key: dict[EndpointKey, dict[int, _Occurrences]] = {key: {} for step in self.series for key in _keys(step)}
         self.sequential_work: dict[int, tuple[list[int], list[int]]] = {}  # by visit: the end of each piece, and their running total
         self.min_pause_ns = _MIN_PAUSE_SHARE * sum(visit.end_ns - visit.start_ns for visit in visits) / len(visits)
-        for number, visit in enumerate(visits):
-            by_key: dict[EndpointKey, list[Activity]] = {}
-            for activity in sorted([*visit.calls, *visit.work]):
-                by_key.setdefault(activity.key, []).append(activity)
-            for key, activities in by_key.items():
-                if key in self.occurrences_by_key:
-                    self.occurrences_by_key[key][number] = _Occurrences(activities, max(activity.end_ns for activity in activities))
+        for number, activities in enumerate(per_visit):
+            for activity in activities:
+                if activity.key in self.occurrences_by_key:
+                    self.occurrences_by_key[activity.key].setdefault(number, []).append(activity)
 
     def all(self) -> tuple[Step, ...]:
         """The steps of the series, with the work before, between and after them."""
@@ -56,7 +50,7 @@ class _Steps:
 
     def self_times(self) -> list[Samples]:
         """The self time before each step of the series and after the last, excluding work that runs in parallel with anything."""
-        times = [np.zeros(len(self.visits), np.int64) for _key in range(len(self.series) + 1)]
+        times = [[0] * len(self.visits) for _key in range(len(self.series) + 1)]
         starts: list[list[tuple[int, int]]] = [[] for _visit in self.visits]
         for at, step in enumerate(self.series):
             for number, start in self.starts(step).items():
@@ -67,15 +61,15 @@ class _Steps:
                 if activity.key not in self.occurrences_by_key:
                     after = bisect_left(starts[number], (activity.end_ns, 0))
                     at = starts[number][after][1] if after < len(starts[number]) else len(self.series)
-                    times[at][number] = min(_MAX_NS, int(times[at][number]) + activity.end_ns - activity.start_ns)
-        return times
+                    times[at][number] += activity.end_ns - activity.start_ns
+        return [np.array([min(_MAX_NS, time_ns) for time_ns in before], np.int64) for before in times]
 
     def starts(self, step: EndpointKey | ParallelGroup) -> dict[int, int]:
         """The start time of the step in each visit that has it."""
         starts: dict[int, int] = {}
         for key in _keys(step):
             for number, occurrences in self.occurrences_by_key[key].items():
-                starts[number] = min(occurrences.activities[0].start_ns, starts.get(number, occurrences.activities[0].start_ns))
+                starts[number] = min(occurrences[0].start_ns, starts.get(number, occurrences[0].start_ns))
         return starts
 
     def step(self, step: EndpointKey | ParallelGroup) -> Step:
@@ -97,7 +91,7 @@ class _Steps:
             found.append(self.step(step))
             for key in _keys(step):
                 for number, occurrences in self.occurrences_by_key[key].items():
-                    at[number] = max(at[number], occurrences.end_ns)
+                    at[number] = max(at[number], *(activity.end_ns for activity in occurrences))
         return tuple(found)
 
     def sequential_work_ns(self, number: int, start_ns: int, end_ns: int) -> int:
@@ -112,17 +106,17 @@ class _Steps:
         """Work that runs in parallel with another activity, or in a transaction."""
         elapsed = np.zeros(len(self.visits), np.int64)
         for number, occurrences in self.occurrences_by_key[key].items():
-            elapsed[number] = covered_ns(activity[:2] for activity in occurrences.activities)
+            elapsed[number] = covered_ns(activity[:2] for activity in occurrences)
         return Work(elapsed, held_service(key))
 
     def concurrency(self, key: EndpointKey) -> int:
         """The mean peak concurrency of an activity, over the visits that have it."""
         per_visit = self.occurrences_by_key[key].values()
-        return round(sum(_peak_concurrency(occurrences.activities) for occurrences in per_visit) / len(per_visit))
+        return round(sum(map(_peak_concurrency, per_visit)) / len(per_visit))
 
     def call(self, key: EndpointKey) -> Call:
         """Aggregate the calls to one endpoint."""
-        made = {number: occurrences.activities for number, occurrences in self.occurrences_by_key[key].items()}
+        made = self.occurrences_by_key[key]
         per_visit = made.values()
         times = sum(map(len, per_visit)) / len(per_visit)
         return Call(*key, len(per_visit) / len(self.visits), times, self.concurrency(key), made)
@@ -136,6 +130,8 @@ def _keys(step: EndpointKey | ParallelGroup) -> Iterable[EndpointKey]:
 
 def _peak_concurrency(activities: list[Activity]) -> int:
     """The peak concurrency. The last 5 % of each activity is ignored, because clocks are coarse."""
+    if len(activities) == 1:
+        return 1
     starts = [activity.start_ns for activity in activities]
     ends = sorted(activity.end_ns - (activity.end_ns - activity.start_ns) // 20 for activity in activities)
     peak = ended = 0

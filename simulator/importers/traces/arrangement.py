@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple, TypeAlias
 
 from simulator.importers.traces.names import EndpointKey
-from simulator.importers.traces.visits import Activity, Visit, held_service
+from simulator.importers.traces.visits import Activity, held_service
 
 MAX_COMPARED = 100
 """Only this many of an endpoint's most frequent activities are compared. The others come last, sequentially."""
@@ -34,9 +34,11 @@ class Relations(NamedTuple):
     follows: Counter[Pair]
 
 
-def arranged(visits: Sequence[Visit]) -> Series:
-    """Arrange all calls of an endpoint, the work in its transactions, and the work that overlaps calls or other work."""
-    per_visit = [sorted([*visit.calls, *visit.work]) for visit in visits]
+def arranged(per_visit: Sequence[list[Activity]]) -> Series:
+    """Arrange all calls of an endpoint, the work in its transactions, and the work that overlaps calls or other work.
+
+    per_visit: the sorted calls and work of each visit.
+    """
     counts = Counter(activity.key for activities in per_visit for activity in activities)
     compared = {key for key, _count in sorted(counts.items(), key=lambda item: (not item[0][0], -item[1], item[0]))[:MAX_COMPARED]}
     known = [[activity for activity in activities if activity.key in compared] for activities in per_visit]
@@ -44,17 +46,18 @@ def arranged(visits: Sequence[Visit]) -> Series:
     keys = [key for key in counts if key[0] or key in parallel or held_service(key)]
     order = _in_order([key for key in keys if key in compared], per_visit)
     late = sorted(key for key in keys if key not in compared)
-    return (*_series(order, Relations(parallel, _follows(known))), *late)
+    return (*_series(order, Relations(parallel, _follows(known if parallel else []))), *late)
 
 
-def _parallel_keys(per_visit: Iterable[list[Activity]]) -> dict[EndpointKey, set[EndpointKey]]:
+def _parallel_keys(per_visit: Sequence[list[Activity]]) -> dict[EndpointKey, set[EndpointKey]]:
     """For each key, the keys that overlap it in at least half of the visits that have both."""
-    overlaps: Counter[Pair] = Counter()
+    overlaps = Counter(pair for activities in per_visit for pair in _overlaps(activities))
+    if not overlaps:
+        return {}
     visits_with: dict[EndpointKey, set[int]] = {}
     for number, activities in enumerate(per_visit):
         for key in {activity.key for activity in activities}:
             visits_with.setdefault(key, set()).add(number)
-        overlaps.update(_overlaps(activities))
     parallel: dict[EndpointKey, set[EndpointKey]] = {}
     for (first, other), count in overlaps.items():
         if 2 * count >= len(visits_with[first] & visits_with[other]):
@@ -94,9 +97,7 @@ def _follows(per_visit: Iterable[list[Activity]]) -> Counter[Pair]:
 def _in_order(keys: list[EndpointKey], per_visit: Iterable[list[Activity]]) -> list[EndpointKey]:
     """Sort the keys by their majority start order."""
     included = set(keys)
-    patterns = Counter(
-        tuple(dict.fromkeys(activity.key for activity in activities if activity.key in included)) for activities in per_visit
-    )
+    patterns = Counter(tuple({activity.key: None for activity in activities if activity.key in included}) for activities in per_visit)
     before: Counter[Pair] = Counter()
     for pattern, count in sorted(patterns.items(), key=lambda item: (-item[1], item[0]))[:_PATTERNS]:
         for at, key in enumerate(pattern):

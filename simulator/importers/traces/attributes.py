@@ -77,6 +77,8 @@ def with_attributes(span: Span, tags: Mapping[str, object], process: Origin, tra
 
 def _sampling(tags: Mapping[str, object], trace_state: object) -> float:
     """The sampling probability in a tracestate or in Jaeger's sampler tags; 0 if there is none, as with a rate-limiting sampler."""
+    if not trace_state and tags.keys().isdisjoint(_SAMPLING):
+        return 0.0
     probability, sampler = 0.0, scalar(tags.get("sampler.type")).lower()
     if match := _THRESHOLD.search(scalar(trace_state or tags.get("w3c.tracestate"))):
         probability = 1 - int(match[1], 16) / 16 ** len(match[1]) if match[1] else 0.5 ** int(match[2])
@@ -88,9 +90,13 @@ def _sampling(tags: Mapping[str, object], trace_state: object) -> float:
 
 def process_of(resource: Mapping[str, object]) -> Origin:
     """The process that resource attributes, Jaeger's process tags or Zipkin's local endpoint describe."""
-    host = _first(resource, _MACHINE)
-    names = [scalar(resource.get(name)) for name in _PROCESS]
-    is_single_core = any(names) and scalar(resource.get(_LANGUAGE)) in _SINGLE_CORE  # without a name, it may be several processes
+    names = [scalar(resource[name]) for name in _PROCESS if name in resource]
+    return _name_process(_first(resource, _MACHINE), scalar(resource.get(_LANGUAGE)), *names)
+
+
+@lru_cache(maxsize=1000)
+def _name_process(host: str, language: str, *names: str) -> Origin:
+    is_single_core = any(names) and language in _SINGLE_CORE  # without a name, it may be several processes
     return _shared(Origin(" ".join(filter(None, (host, *names))), host, is_single_core=is_single_core))
 
 
@@ -105,17 +111,26 @@ def span_kind(value: object) -> SpanKind:
 
 
 def _failed(tags: Mapping[str, object]) -> bool:
-    if any(name in tags and str(tags[name]).lower() not in ("false", "unset", "ok", "0", "1") for name in _FAILED):
-        return True
-    return any(str(tags.get(name, "")).startswith("5") for name in _STATUS)
+    for name in _FAILED:
+        if name in tags and str(tags[name]).lower() not in ("false", "unset", "ok", "0", "1"):
+            return True
+    return "5" in [str(tags[name])[:1] for name in _STATUS if name in tags]
 
 
 def _first(tags: Mapping[str, object], names: tuple[str, ...]) -> str:
-    return next((scalar(tags[name]) for name in names if tags.get(name)), "")
+    for name in names:
+        if tags.get(name):
+            return scalar(tags[name])
+    return ""
 
 
 def _route(tags: Mapping[str, object], names: tuple[str, ...]) -> str:
-    path = _PATH.match(_first(tags, names))
+    return _path_of(_first(tags, names))
+
+
+@lru_cache(maxsize=10_000)
+def _path_of(url: str) -> str:
+    path = _PATH.match(url)
     return path[1] if path else ""
 
 
@@ -124,7 +139,12 @@ def _peer(tags: Mapping[str, object]) -> Peer | None:
     system, kind = next(((scalar(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
     if not system and not _QUERIES.keys().isdisjoint(tags):
         system, kind = next(system for name, system in _QUERIES.items() if name in tags), "store"
-    hosts = ((_HOST.match(scalar(tags[key])), key not in _SERVICE) for key in _NAMED if tags.get(key))
+    return _choose_peer(system, kind, tuple([(key, scalar(tags[key])) for key in _NAMED if key in tags]))
+
+
+@lru_cache(maxsize=1000)
+def _choose_peer(system: str, kind: ComponentKind | None, names: tuple[tuple[str, str], ...]) -> Peer | None:
+    hosts = ((_HOST.match(text), key not in _SERVICE) for key, text in names)
     name, is_host = next(((host[1], is_host) for host, is_host in hosts if host and not _NO_NAME.fullmatch(host[1])), (system, False))
     if not name:
         return None

@@ -37,7 +37,8 @@ class Redaction:
 
     def __init__(self, spans: Sequence[Span]):
         self._services = {span.service for span in spans}
-        routes = {route for span in spans for route in _list_routes(span)}
+        distinct = {(span.operation, span.kind, span.route, span.template): span for span in spans}
+        routes = {route for span in distinct.values() for route in _list_routes(span)}
         self._words = _COMMON_WORDS | {word.lower() for text in (*self._services, *routes) for word in _WORD.findall(text)}
         self._numbers: dict[str, int] = {}
         peers = dict.fromkeys(span.peer for span in spans if span.peer)

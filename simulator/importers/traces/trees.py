@@ -79,12 +79,14 @@ def _by_role(sides: list[Node]) -> Roles:
 def _parent(node: Node, known: dict[tuple[str, str], list[Node]], shared: dict[tuple[str, str], Roles]) -> Node | None:
     """The client span with the same ID, if both sides of a call share one; otherwise the parent span, preferably in the same service."""
     span = node.span
-    if span.kind == "server" and (client := shared.get((span.trace, span.id), {}).get((None, "client"))):
+    if shared and span.kind == "server" and (client := shared.get((span.trace, span.id), {}).get((None, "client"))):
         return client
     key = span.trace, span.parent
     if not span.parent or span.parent == span.id or key not in known:
         return None
-    roles = shared.get(key, {})
+    if key not in shared:
+        return known[key][0]
+    roles = shared[key]
     return roles.get((span.service, "server")) or roles.get((span.service, None)) or roles.get((None, "server")) or known[key][0]
 
 
@@ -106,16 +108,19 @@ def _break_cycles(nodes: list[Node], roots: list[Node]) -> None:
 
 def _align(root: Node) -> None:
     """Correct clock skew from the root down, and classify each span's relation to its parent."""
-    for node in subtree(root):
+    nodes = list(subtree(root))
+    for node in nodes:
         if parent := node.parent:
             called = parent.span.kind == "client" and node.span.kind == "server"
             node.remote = called or node.span.service != parent.span.service
             move = _skew_ns(node, parent) if called else 0 if node.remote else parent.start_ns - parent.span.start_ns
             node.start_ns, node.end_ns = node.span.start_ns + move, node.span.end_ns + move
             node.detached = _detached(node, parent, called)
-    for node in reversed(list(subtree(root))):
-        node.children.sort(key=_order)
-        node.calls_remote = any(not child.detached and (child.remote or child.calls_remote) for child in node.children)
+    for node in reversed(nodes):
+        if len(node.children) > 1:
+            node.children.sort(key=_order)
+        if node.parent and not node.detached and (node.remote or node.calls_remote):
+            node.parent.calls_remote = True
 
 
 def _skew_ns(server: Node, client: Node) -> int:

@@ -3,7 +3,7 @@
 import re
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from dataclasses import dataclass, field
 from itertools import count
 from typing import NamedTuple
@@ -18,6 +18,7 @@ from simulator.importers.traces.trees import Node, subtree
 _ACQUISITION = re.compile(r"(?:[\w-]+[.:])*(?:connect|get_?connection|acquire(?:_?connection)?)", re.I)
 """The names of client spans that only get a connection, such as pg-pool.connect. They are the caller's waiting, and not a query."""
 _HELD = "\0holding "
+_UNKNOWN_ORIGIN = Origin()
 
 
 class Activity(NamedTuple):
@@ -61,7 +62,7 @@ class Visit:
     sampling: float = 0.0
     pending_spans: list[Node] = field(default_factory=list)
     """Asynchronous spans that have not been resolved into `async_calls` yet."""
-    origin: Origin = field(default_factory=Origin)
+    origin: Origin = _UNKNOWN_ORIGIN
     offset_ns: int = 0
     subject: int = 0
     is_peer: bool = False
@@ -73,18 +74,14 @@ class Visits:
     def __init__(self, roots: Iterable[Node]):
         self.of: dict[EndpointKey, list[Visit]] = {}
         self.kinds: dict[str, ComponentKind] = {}
-        roots = list(roots)
-        self._redaction = Redaction([node.span for root in roots for node in subtree(root)])
+        nodes = [node for root in roots for node in subtree(root)]
+        self._redaction = Redaction([node.span for node in nodes])
         self._names = Names()
         self._inferred: dict[EndpointKey, list[Visit]] = {}
         self._unresolved: list[Visit] = []
         self._keys: dict[Node, EndpointKey] = {}
-        entries = [
-            node
-            for root in roots
-            for node in subtree(root)
-            if node is root or node.remote or (node.detached and not self._is_async_call(node))
-        ]
+        self._endpoints: dict[Hashable, EndpointKey] = {}
+        entries = [node for node in nodes if node.parent is None or node.remote or (node.detached and not self._is_async_call(node))]
         self._instrumented = {node.span.service for node in entries}
         numbers: defaultdict[EndpointKey, count[int]] = defaultdict(count)
         self._numbers = {node: next(numbers[self._key(node)]) for node in entries}
@@ -103,10 +100,13 @@ class Visits:
 
     def _name_endpoint(self, service: str, kind: ComponentKind, node: Node) -> EndpointKey:
         """The operations of a database, cache or broker tell reads from writes, and appear in no scenario."""
-        span = node.span._replace(operation=self._redaction.hide_peer(node.span))
-        _service, name = self._names.key(service, span, self._is_external(node))
-        has_endpoints = kind in ("service", "proxy") or service in self._instrumented
-        return service, self._redaction.hide_data(name) if has_endpoints else name
+        span, is_external = node.span, self._is_external(node)
+        signs = service, kind, is_external, span.operation, span.route, span.template, span.peer
+        if signs not in self._endpoints:
+            _service, name = self._names.key(service, span._replace(operation=self._redaction.hide_peer(span)), is_external)
+            has_endpoints = kind in ("service", "proxy") or service in self._instrumented
+            self._endpoints[signs] = service, self._redaction.hide_data(name) if has_endpoints else name
+        return self._endpoints[signs]
 
     def _is_external(self, node: Node) -> bool:
         """Whether the span is a call to an unknown host, or to a service without spans."""
@@ -157,7 +157,7 @@ class Visits:
             else:
                 inner.append((child, begin, stop))
         name = self._names.key("", node.span)
-        visit.work += [Activity(*own, name) for own in free(start, end, taken)]
+        visit.work += [Activity(begin, stop, name) for begin, stop in free(start, end, taken)]
         return inner
 
     def _call(self, node: Node, start: int, end: int, visit: Visit) -> None:
@@ -207,11 +207,12 @@ def _inside(child: Node, start: int, end: int) -> Interval:
 def _with_network(client: Visit) -> list[Activity]:
     """The calls of a client span. Client self time counts as network time of the next call, or of the last call if none follows."""
     calls = sorted(client.calls)
-    starts, networks = [call.start_ns for call in calls], [0] * len(calls)
-    last = max(range(len(calls)), key=lambda at: calls[at].end_ns)
+    starts, ends = [call.start_ns for call in calls], [call.end_ns for call in calls]
+    last = ends.index(max(ends))
+    sent, networks = starts.copy(), [0] * len(calls)
     for idle in client.work:
         at = bisect_left(starts, idle.start_ns)
         at = at if at < len(calls) else last
         networks[at] += idle.end_ns - idle.start_ns
-        calls[at] = calls[at]._replace(start_ns=min(calls[at].start_ns, idle.start_ns), end_ns=max(calls[at].end_ns, idle.end_ns))
-    return [call._replace(network_ns=network) for call, network in zip(calls, networks, strict=True)]
+        sent[at], ends[at] = min(sent[at], idle.start_ns), max(ends[at], idle.end_ns)
+    return [Activity(sent[at], ends[at], call.key, networks[at], call.callee) for at, call in enumerate(calls)]

@@ -2,8 +2,8 @@
 
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Sequence
-from typing import NamedTuple
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from typing import NamedTuple, TypeVar
 
 import numpy as np
 
@@ -19,6 +19,7 @@ from simulator.importers.traces.visits import Activity, Visit
 
 Link = tuple[str, str]
 """(calling service, called service)."""
+Subject = TypeVar("Subject", str, Link)
 
 MIN_HOLDS = 100
 """Fewer show no limit."""
@@ -52,16 +53,41 @@ class Holds:
         self._work_by_end: dict[Visit, dict[int, Activity]] = {}
         self._call_starts: dict[Visit, list[int]] = {}
         self._repeated: set[Slot] = set()  # calls in a loop, whose gaps are unlike that before the first
+        self._traced: dict[tuple[str, Hashable], list[Hold]] = {}
         for key, visits in graph.visits.items():
             for visit in visits:
                 if not visit.is_peer or key[0] in graph.uninstrumented:  # otherwise its server span is missing
                     self.visits[key[0]].append((key, visit))
-                firsts = {call.key: call for call in sorted(visit.calls, reverse=True)}
-                self._repeated.update(Slot(visit, call) for call in visit.calls if call is not firsts[call.key])
-                for call in sorted(visit.calls):
-                    self._caller[retiming.callee(call)] = key, Slot(visit, call)
-                    if call.key[0] != key[0] and graph.kinds[call.key[0]] != "queue":
-                        self.calls[key[0], call.key[0]].append((key, Slot(visit, call)))
+                if visit.calls:
+                    self._add_calls(key, visit)
+
+    def _add_calls(self, key: EndpointKey, visit: Visit) -> None:
+        called: set[EndpointKey] = set()
+        for call in sorted(visit.calls):
+            slot = Slot(visit, call)
+            if call.key in called:
+                self._repeated.add(slot)
+            called.add(call.key)
+            self._caller[self._retiming.callee(call)] = made = key, slot
+            if call.key[0] != key[0] and self._graph.kinds[call.key[0]] != "queue":
+                self.calls[key[0], call.key[0]].append(made)
+
+    def _once(self, find: Callable[[Subject], list[Hold]], subject: Subject) -> list[Hold]:
+        """Holds as they were traced. Many tests read the same ones, and none changes them."""
+        key = find.__name__, subject
+        if key not in self._traced:
+            self._traced[key] = find(subject)
+        return self._traced[key]
+
+    def _shorten(self, holds: list[Hold]) -> list[Hold]:
+        """The holds without what has been cut from the times inside them, if anything is left."""
+        cuts = self._retiming.cuts
+        changed = {slot.visit for slot in cuts}
+        shortened = (
+            hold._replace(end_ns=hold.end_ns - sum(cuts.get(slot, 0) for slot in hold.inside)) if hold.visit in changed else hold
+            for hold in holds
+        )
+        return [hold for hold in shortened if hold.end_ns > hold.start_ns]
 
     def work_before(self, visit: Visit, at_ns: int) -> tuple[Slot, ...]:
         """The uninterrupted work that ends at this time."""
@@ -82,17 +108,23 @@ class Holds:
 
     def threads(self, service: str) -> list[Hold]:
         """The visits to a component."""
+        return self._once(self._find_threads, service)
+
+    def _find_threads(self, service: str) -> list[Hold]:
         found = []
         for key, visit in self.visits[service]:
             caller, gap = self._arrival(visit)
-            first_call = min((call.start_ns for call in visit.calls), default=visit.end_ns)
-            inside = tuple(Slot(visit, piece) for piece in visit.work if piece.start_ns < first_call)
+            first_call = min(visit.calls).start_ns if visit.calls else visit.end_ns
+            inside = tuple([Slot(visit, piece) for piece in visit.work if piece.start_ns < first_call])
             end_ns = visit.end_ns + visit.offset_ns
             found.append(Hold(visit.start_ns + visit.offset_ns, end_ns, visit.origin, (caller, key), visit, gap, inside))
         return found
 
     def connections(self, link: Link) -> list[Hold]:
         """The client spans of a link."""
+        return self._once(self._find_connections, link)
+
+    def _find_connections(self, link: Link) -> list[Hold]:
         return [self._connection(key, [slot]) for key, slot in self.calls[link]]
 
     def transactions(self, link: Link, across_calls: bool = False) -> list[list[Slot]]:
@@ -132,6 +164,9 @@ class Holds:
 
     def served_connections(self, link: Link) -> list[Hold]:
         """The server spans of a link, by calling process. Many HTTP clients wait for a connection within their own span."""
+        return self._once(self._find_served_connections, link)
+
+    def _find_served_connections(self, link: Link) -> list[Hold]:
         calls = [(key, slot, self._retiming.callee(slot.activity)) for key, slot in self.calls[link] if slot.activity.network_ns >= 0]
         is_skewed = 20 * sum(callee.offset_ns != slot.visit.offset_ns for _key, slot, callee in calls) > len(calls)
         found = []
@@ -144,27 +179,30 @@ class Holds:
 
     def work(self, service: str) -> list[Hold]:
         """The pieces of a component's work. One kind is one place in an endpoint's code."""
+        return self._shorten(self._once(self._find_work, service))
+
+    def _find_work(self, service: str) -> list[Hold]:
         found = []
         for key, visit in self.visits[service]:
             after = {call.end_ns: call.key for call in visit.calls}
             for number, piece in enumerate(sorted(visit.work)):
-                slot, start_ns = Slot(visit, piece), piece.start_ns + visit.offset_ns
-                if (length := self._retiming.length(slot)) > 0:
-                    kind = key, piece.key, after.get(piece.start_ns, number > 0)
-                    found.append(Hold(start_ns, start_ns + length, visit.origin, kind, visit, None, (slot,)))
+                start_ns, end_ns = piece.start_ns + visit.offset_ns, piece.end_ns + visit.offset_ns
+                kind = key, piece.key, after.get(piece.start_ns, number > 0)
+                found.append(Hold(start_ns, end_ns, visit.origin, kind, visit, None, (Slot(visit, piece),)))
         return found
 
     def bursts(self, service: str) -> list[Hold]:
         """The stretches for which a request works without a break, however many spans divide them."""
+        return self._shorten(self._once(self._find_bursts, service))
+
+    def _find_bursts(self, service: str) -> list[Hold]:
         found = []
         for key, visit in self.visits[service]:
             after = {call.end_ns: call.key for call in visit.calls}
             for number, (pieces, end_ns) in enumerate(_stretches(visit.work)):
-                slots, start_ns = tuple(Slot(visit, piece) for piece in pieces), pieces[0].start_ns
-                cut_ns = sum(self._retiming.cuts.get(slot, 0) for slot in slots)
-                if end_ns - cut_ns > start_ns:
-                    times = start_ns + visit.offset_ns, end_ns - cut_ns + visit.offset_ns
-                    found.append(Hold(*times, visit.origin, (key, after.get(start_ns, number > 0)), visit, None, slots))
+                slots, start_ns = tuple([Slot(visit, piece) for piece in pieces]), pieces[0].start_ns
+                kind = key, after.get(start_ns, number > 0)
+                found.append(Hold(start_ns + visit.offset_ns, end_ns + visit.offset_ns, visit.origin, kind, visit, None, slots))
         return found
 
     def keys(self, service: str) -> list[EndpointKey]:
@@ -227,15 +265,28 @@ class Axis:
 
     def __init__(self, holds: Sequence[Hold], grouping: Grouping | None):
         self._of = grouping.of if grouping else {}
-        self._zero = min(hold.start_ns for hold in holds)
-        self._length = 3.0 * (max(hold.end_ns for hold in holds) - self._zero + 1)
-        self.overlap = Overlap(self.times(holds, 0), self.times(holds, 1))
+        starts, ends = [hold.start_ns for hold in holds], [hold.end_ns for hold in holds]
+        self._zero = min(starts)
+        self._length = 3.0 * (max(ends) - self._zero + 1)
+        shifts = self._shifts(holds)
+        self._holds, self._times = holds, (self._since_zero(starts) + shifts, self._since_zero(ends) + shifts)
+        self.overlap = Overlap(*self._times)
 
-    def times(self, holds: Iterable[Hold], side: int) -> Times:
+    def times(self, holds: Sequence[Hold], side: int) -> Times:
         """The starts (0) or ends (1) of holds."""
-        return np.array(
-            [(hold.end_ns if side else hold.start_ns) - self._zero + self._length * self._of.get(hold.origin, 0) for hold in holds]
-        )
+        if holds is self._holds:
+            return self._times[side]
+        return self._since_zero([hold.end_ns if side else hold.start_ns for hold in holds]) + self._shifts(holds)
+
+    def _since_zero(self, times_ns: list[int]) -> Times:
+        zero = self._zero
+        return np.array([time_ns - zero for time_ns in times_ns], float)
+
+    def _shifts(self, holds: Sequence[Hold]) -> Times:
+        if not any(self._of.values()):
+            return np.zeros(len(holds))
+        instance_of = self._of.get
+        return self._length * np.array([instance_of(hold.origin, 0) for hold in holds], float)
 
 
 def kinds(holds: Iterable[Hold]) -> Counts:
