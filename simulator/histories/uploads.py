@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.judges.consistency.initial import inferred_initial, with_initial
 from simulator.judges.consistency.malformed import Malformed
@@ -49,6 +50,7 @@ def parse_value(text: str) -> object:
     return value
 
 
+@rare_collections()
 def histories(texts: Iterable[Text], hints: Hints = NO_HINTS) -> list[UploadedHistory]:
     """All histories in `texts`. Raises Mistake, with the line number, if a text is malformed."""
     return [_with_hints(replace(parsed, name=parsed.name or text.name), hints) for text in texts for parsed in _read(text)]

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.judges.consistency.anomalies import anomalies
@@ -41,6 +42,7 @@ def judgement(one: Read, models: Sequence[str] = (), share: int = 1) -> dict:
     return _with_overall(found)
 
 
+@rare_collections()
 def checked(one: UploadedHistory, models: Sequence[str] = (), share: int = 1) -> dict:
     """The history as `shown`, with its `judgement` and its Report as "report"."""
     found = judgement(one, models, share)

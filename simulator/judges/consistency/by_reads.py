@@ -1,6 +1,7 @@
 """The judges of causal consistency and of the session guarantees: what is broken, told, and made as small as it gets."""
 
 from collections.abc import Callable
+from functools import cached_property
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.causal import Pattern, convergent, memory, weak
@@ -37,12 +38,29 @@ HELD = {
 }
 
 
-def causal(history: History) -> Verdict:
+class Reads:
+    """Who read from whom in a history. Five models need it, so it is worked out once, on first use."""
+
+    def __init__(self, history: History):
+        self.history = history
+
+    @cached_property
+    def writers(self) -> Writers:
+        """Who may have written each value."""
+        return Writers.in_(self.history)
+
+    @cached_property
+    def relations(self) -> Relations:
+        """The causal order of all operations."""
+        return Relations(self.history.operations, self.writers)
+
+
+def causal(reads: Reads) -> Verdict:
     """Whether a causal store could have shown this: as one with one order of writes for all (CCv), or one a client (CM)."""
+    history = reads.history
     if doubt := _doubt(history, "causal"):
         return doubt
-    writers, budget = Writers.in_(history), Budget(MEMORY_STEPS)
-    relations = Relations(history.operations, writers)
+    writers, relations, budget = reads.writers, reads.relations, Budget(MEMORY_STEPS)
     variants, patterns, order = _variants(relations, budget)
     more = {"variants": variants}
     if variants["ccv"] == NO and variants["cm"] == NO:
@@ -57,12 +75,12 @@ def causal(history: History) -> Verdict:
     return Verdict("causal", UNKNOWN, template, {"steps": budget.taken}, steps=budget.taken, more=more)
 
 
-def session(history: History, guarantee: str) -> Verdict:
+def session(reads: Reads, guarantee: str) -> Verdict:
     """Whether a session guarantee was kept for every client."""
+    history = reads.history
     if doubt := _doubt(history, guarantee):
         return doubt
-    writers = Writers.in_(history)
-    relations = Relations(history.operations, writers)
+    writers, relations = reads.writers, reads.relations
     steps = len(relations.ops)
     pattern = broken(relations, guarantee)
     if pattern:

@@ -12,8 +12,9 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.malformed import Malformed
 
 DEEP_AT_MOST = 60
-BLANK = re.compile(r"(?:[\s,]|;[^\n]*)*")
-TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[^\s,;"()\[\]{}]+', re.DOTALL)
+WORD = r'"(?>[^"\\]++|\\.)*+"|[^\s,;"()\[\]{}]++'
+TOKEN = re.compile(rf"[\s,]*+(?>;[^\n]*+[\s,]*+)*+(#[{{#_]|#(?:{WORD})?|{WORD}|.|)", re.DOTALL)
+"""The next token after blanks and comments; empty at the end of the text."""
 NUMBER = re.compile(r"([+-]?\d+)N?$|([+-]?\d+(?:\.\d*)?(?:[eE][+-]?\d+)?)M?$|([+-]?\d+)/(\d+)$")
 CLOSING = {"[": "]", "(": ")", "{": "}"}
 CONSTANTS = {"nil": None, "true": True, "false": False}
@@ -26,111 +27,108 @@ class Nothing:
 
 def values(text: str) -> Iterator[tuple[int, object]]:
     """(line, value) of each value in `text`, or in the one vector or list that it is; Malformed where it is not EDN."""
-    reader = _Reader(text)
-    listed = {"[": "]", "(": ")"}.get(text[reader.at], "") if not reader.at_end() else ""
-    reader.at += len(listed)
-    while not reader.at_end():
-        line = reader.line()
-        if listed and text[reader.at] == listed:
-            reader.at += 1
+    reader, listed = _Reader(text), ""
+    for token in reader.tokens:
+        if not token[1]:
+            break
+        if token.start() == 0 and token[1] in ("[", "("):
+            listed = CLOSING[token[1]]
+        elif token[1] == listed:
             listed = ""
-            continue
-        value = reader.value(0)
-        if value is not Nothing:
-            yield line, value
+        elif (value := reader.value(token, 0)) is not Nothing:
+            yield reader.line(token.start(1)), value
     if listed:
-        raise Malformed(N_("Line {line}: missing {closing} at the end of the input."), line=reader.line(), closing=listed)
+        raise Malformed(N_("Line {line}: missing {closing} at the end of the input."), line=reader.line(len(text)), closing=listed)
 
 
 def first(text: str, line: int = 1):
     """The value with which `text` begins; whatever comes after it is not looked at."""
-    value = _Reader(text, line).value(0)
+    reader = _Reader(text, line)
+    value = reader.value(next(reader.tokens), 0)
     return None if value is Nothing else value
 
 
 class _Reader:
     def __init__(self, text: str, line: int = 1):
-        self.text, self.at, self._counted, self._line = text, 0, 0, line
+        self.text, self.tokens, self._counted, self._line = text, TOKEN.finditer(text), 0, line
+        self._atoms: dict[str, object] = {}  # most tokens are the same few keywords
 
-    def line(self) -> int:
-        """The line of the place that is read next."""
-        self._line += self.text.count("\n", self._counted, self.at)
-        self._counted = self.at
+    def line(self, at: int) -> int:
+        """The line of a place that is not before the last one asked for."""
+        self._line += self.text.count("\n", self._counted, at)
+        self._counted = at
         return self._line
 
-    def at_end(self) -> bool:
-        """Whether only blanks are left; skips them."""
-        self.at = BLANK.match(self.text, self.at).end()
-        return self.at == len(self.text)
+    def value(self, token: re.Match, depth: int):
+        """The value that begins with `token`; Nothing where it was discarded."""
+        word = token[1]
+        if word.isdecimal() and len(word) < DIGITS_AT_MOST:
+            return int(word)
+        if word in CLOSING:
+            inner, end = self._until(CLOSING[word], depth)
+            return self._map(inner, end) if word == "{" else inner
+        if not word:
+            raise Malformed(N_("Line {line}: unexpected end of input inside a value."), line=self.line(token.end()))
+        if word[0] == "#":
+            return self._dispatched(token, depth)
+        if word in (")", "]", "}", '"'):
+            raise Malformed(N_("Line {line}: unexpected {found}."), line=self.line(token.end()), found=word)
+        self._atoms[word] = atom = self._atom(word, token.end())
+        return atom
 
-    def value(self, depth: int):
-        """The next value; Nothing where it was discarded."""
-        if depth > DEEP_AT_MOST:
-            raise Malformed(N_("Line {line}: the value is nested too deeply."), line=self.line())
-        if self.at_end():
-            raise Malformed(N_("Line {line}: unexpected end of input inside a value."), line=self.line())
-        letter = self.text[self.at]
-        if letter in CLOSING:
-            self.at += 1
-            inner = self._until(CLOSING[letter], depth)
-            return self._map(inner) if letter == "{" else inner
-        if letter == "#":
-            return self._dispatched(depth)
-        token = TOKEN.match(self.text, self.at)
-        if token is None:
-            raise Malformed(N_("Line {line}: unexpected {found}."), line=self.line(), found=letter)
-        self.at = token.end()
-        return self._atom(token[0])
-
-    def _until(self, closing: str, depth: int) -> list:
-        found = []
-        while True:
-            if self.at_end():
-                raise Malformed(N_("Line {line}: missing {closing} at the end of the input."), line=self.line(), closing=closing)
-            if self.text[self.at] == closing:
-                self.at += 1
-                return found
-            value = self.value(depth + 1)
-            if value is not Nothing:
+    def _until(self, closing: str, depth: int) -> tuple[list, int]:
+        """The values up to the closing bracket, and the place after it."""
+        found, atoms = [], self._atoms
+        for token in self.tokens:
+            word = token[1]
+            if word == closing:
+                return found, token.end()
+            if not word:
+                break
+            if depth >= DEEP_AT_MOST:
+                raise self._too_deep(token.start(1))
+            if word in atoms:
+                found.append(atoms[word])
+            elif (value := self.value(token, depth + 1)) is not Nothing:
                 found.append(value)
+        raise Malformed(N_("Line {line}: missing {closing} at the end of the input."), line=self.line(len(self.text)), closing=closing)
 
-    def _map(self, inner: list) -> dict:
+    def _too_deep(self, at: int) -> Malformed:
+        return Malformed(N_("Line {line}: the value is nested too deeply."), line=self.line(at))
+
+    def _map(self, inner: list, end: int) -> dict:
         if len(inner) % 2:
-            raise Malformed(N_("Line {line}: a map has a key without a value."), line=self.line())
+            raise Malformed(N_("Line {line}: a map has a key without a value."), line=self.line(end))
         return {key if isinstance(key, str) else json.dumps(key): value for key, value in zip(inner[::2], inner[1::2], strict=True)}
 
-    def _dispatched(self, depth: int):
-        if self.text.startswith("#{", self.at):
-            self.at += 2
-            return self._until("}", depth)
-        if self.text.startswith("##", self.at):
-            raise Malformed(N_("Line {line}: {found} is not a valid JSON number."), line=self.line(), found=self.text[self.at:self.at + 6].split("}")[0])
-        if self.text.startswith("#_", self.at):
-            self.at += 2
-            self.value(depth + 1)
-            return Nothing
-        self.at += 1
-        tag = TOKEN.match(self.text, self.at)
-        self.at = tag.end() if tag else self.at
-        return self.value(depth + 1)
+    def _dispatched(self, token: re.Match, depth: int):
+        at = token.start(1)
+        if token[1] == "#{":
+            return self._until("}", depth)[0]
+        if token[1] == "##":
+            raise Malformed(N_("Line {line}: {found} is not a valid JSON number."), line=self.line(at), found=self.text[at:at + 6].split("}")[0])
+        if depth >= DEEP_AT_MOST:
+            raise self._too_deep(token.end())
+        value = self.value(next(self.tokens), depth + 1)
+        return Nothing if token[1] == "#_" else value
 
-    def _float(self, digits: str) -> float:
+    def _float(self, digits: str, end: int) -> float:
         value = float(digits)
         if not isfinite(value):
-            raise Malformed(N_("Line {line}: {found} is not a valid JSON number."), line=self.line(), found=digits[:60])
+            raise Malformed(N_("Line {line}: {found} is not a valid JSON number."), line=self.line(end), found=digits[:60])
         return value
 
-    def _atom(self, token: str):
+    def _atom(self, token: str, end: int):
         if token[0] == '"':
             try:
                 return json.loads(token.replace("\n", "\\n").replace("\t", "\\t").replace("\r", "\\r"))
             except json.JSONDecodeError:
-                raise Malformed(N_("Line {line}: invalid escape sequence in a string."), line=self.line()) from None
+                raise Malformed(N_("Line {line}: invalid escape sequence in a string."), line=self.line(end)) from None
         if token in CONSTANTS:
             return CONSTANTS[token]
         number = NUMBER.match(token) if len(token) < DIGITS_AT_MOST else None
         if number:
-            return int(number[1]) if number[1] else self._float(number[2]) if number[2] else token
+            return int(number[1]) if number[1] else self._float(number[2], end) if number[2] else token
         if token[0] == "\\":
             return token[1:]
         return token[1:] if token[0] == ":" else token

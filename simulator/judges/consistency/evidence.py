@@ -26,9 +26,17 @@ class Evidence(NamedTuple):
     @classmethod
     def of(cls, operations: Iterable[Operation]) -> Self:
         """Count `operations`."""
-        steps = [[name for name in _names(operation) if name not in NEITHER] for operation in operations if operation.outcome == "ok"]
-        reads, writes = (sum(any(name not in other for name in names) for names in steps) for other in (ONLY_WRITE, ONLY_READ))
-        return cls(sum(map(bool, steps)), reads, writes)
+        succeeded = reads = writes = 0
+        for operation in operations:
+            has_read = has_written = False
+            for name in _names(operation) if operation.outcome == "ok" else ():
+                if name not in NEITHER:
+                    has_read |= name not in ONLY_WRITE
+                    has_written |= name not in ONLY_READ
+            succeeded += has_read or has_written
+            reads += has_read
+            writes += has_written
+        return cls(succeeded, reads, writes)
 
     def applied(self, verdict: Verdict) -> Verdict:
         """`verdict`, unless it is a pass that rests on nothing."""

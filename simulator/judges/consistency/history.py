@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 OUTCOMES = ("ok", "fail", "info")
+_ENCODER = json.JSONEncoder(sort_keys=True, ensure_ascii=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +86,7 @@ def _operation(row: dict, begins: int, ends: int | None) -> Operation:
 
 def named(value) -> str:
     """One name for equal JSON values: 1, 1.0, "1" and true have different ones."""
-    return json.dumps(value, sort_keys=True, ensure_ascii=False)
+    return str(value) if type(value) is int else _ENCODER.encode(value)
 
 
 def completion(operation: Operation) -> int:

@@ -61,15 +61,18 @@ def _by_strength(history: History, models: Sequence[str], steps: int, found: dic
     found["linearizable"] = by_key.judge(history, steps)
     if list(models) == ["linearizable"]:
         return
-    found["sequential"] = _implied(found["linearizable"], "sequential") or _sequential(history, steps, found)
-    found.setdefault("causal", _implied(found["sequential"], "causal") or by_reads.causal(history))
+    reads = by_reads.Reads(history)
+    found["sequential"] = _implied(found["linearizable"], "sequential") or _sequential(reads, steps, found)
+    if "causal" not in found:
+        found["causal"] = _implied(found["sequential"], "causal")
     for guarantee in GUARANTEES:
-        found[guarantee] = _implied(found["causal"], guarantee) or by_reads.session(history, guarantee)
+        found[guarantee] = _implied(found["causal"], guarantee) or by_reads.session(reads, guarantee)
 
 
-def _sequential(history: History, steps: int, found: dict) -> Verdict:
+def _sequential(reads: by_reads.Reads, steps: int, found: dict) -> Verdict:
     """What is not causal is not sequential; else a search."""
-    found["causal"] = by_reads.causal(history)
+    history = reads.history
+    found["causal"] = by_reads.causal(reads)
     if found["causal"].verdict == NO:
         return by_program.refused_as(found["causal"], history)
     verdict = by_program.judge(history, steps)

@@ -19,23 +19,24 @@ def sorted_by(count: int, preds: Sequence[int]) -> tuple[list[int], list[int]]:
     preds[i]: mask of what must come before i. Of two that may be either way round, the lower comes first if it can.
     """
     done, order = 0, []
-    for start in range(count):
-        if done >> start & 1:
+    for start in range(count):  # all before `start` are done, so the masks below begin there and stay short
+        done >>= 1
+        if done & 1:
             continue
-        stack, waiting = [start], 1 << start
+        stack, waiting = [0], 1
         while stack:
             here = stack[-1]
-            rest = preds[here] & ~done
+            rest = preds[start + here] >> start & ~done
             if not rest:
                 stack.pop()
                 done |= 1 << here
                 waiting &= ~(1 << here)
-                order.append(here)
+                order.append(start + here)
                 continue
             back = rest & waiting
             if back:
                 ring = bits(back)[0]
-                return [], stack[stack.index(ring):]
+                return [], [start + place for place in stack[stack.index(ring):]]
             step = (rest & -rest).bit_length() - 1
             stack.append(step)
             waiting |= 1 << step

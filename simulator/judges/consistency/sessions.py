@@ -97,7 +97,7 @@ def _why(relations: Relations, guarantee: str, write: int, read: int) -> list[in
 
 def _in_a_circle(relations: Relations, guarantee: str, before: dict[int, int], reasons: list) -> Pattern | None:
     """Whether what must be older than what runs in a circle, cause included."""
-    preds = [mask | before.get(place, 0) for place, mask in enumerate(relations.preds)]
+    preds = [mask | before[place] if place in before else mask for place, mask in enumerate(relations.preds)]
     cycle = sorted_by(len(preds), preds)[1]
     found = []
     for place, later in enumerate(cycle):

@@ -85,29 +85,34 @@ class Partition:
         return dict(sorted(found.items()))
 
 
+class _Partitions(dict[str, Partition]):
+    def __missing__(self, name: str) -> Partition:
+        self[name] = Partition(name)
+        return self[name]
+
+
 def partitions(history: History) -> list[Partition]:
     """All partitions that were sent to or read from, sorted by name."""
-    found: dict[str, Partition] = {}
+    found = _Partitions()
     moves: dict[str, str] = {}  # how each client last got its partitions: assign or subscribe
     for operation in history.operations:
         if operation.f in ("assign", "subscribe"):
             moves[operation.client] = operation.f
         if operation.f == "seek" and operation.key is not None and is_integer(operation.value) and operation.value >= 0:
-            found.setdefault(operation.key, Partition(operation.key)).seek(operation.value)
+            found[operation.key].seek(operation.value)
         # An indeterminate poll may have advanced the position.
         if operation.f in MOVES or (operation.outcome == "info" and polls(operation)):
             for partition in found.values():
                 if operation.key is None or operation.key == partition.name:
                     partition.end_session(operation.client)
         for step, record in enumerate(sent(operation)):
-            found.setdefault(record.partition, Partition(record.partition)).add_send(Send(operation, record.record, record.offset, step))
+            found[record.partition].add_send(Send(operation, record.record, record.offset, step))
         for response in polled(operation) if operation.outcome == "info" else ():
-            partition = found.setdefault(response.partition, Partition(response.partition))
-            partition.perhaps_read |= {name: True for _offset, name in response.records}
+            found[response.partition].perhaps_read |= {name: True for _offset, name in response.records}
         for response in polled(operation) if operation.outcome == "ok" else ():
             standalone = moves.get(operation.client) == "assign"  # manual assignment: the client is not in a group
             group = operation.value if isinstance(operation.value, str) else operation.client if standalone else ""
-            partition = found.setdefault(response.partition, Partition(response.partition))
+            partition = found[response.partition]
             if moves.get(operation.client) == "subscribe":  # a rebalance may have moved the partition in between, without notice
                 partition.end_session(operation.client)
             partition.add_reads(operation, response.records, group)

@@ -50,7 +50,7 @@ def named(value: object) -> Name:
 
 def key_of(key: object) -> str:
     """The display form of a key."""
-    return key if isinstance(key, str) else json.dumps(key, ensure_ascii=False)
+    return str(key) if isinstance(key, str) or type(key) is int else json.dumps(key, ensure_ascii=False)
 
 
 def transactions(history: History) -> tuple[list[Transaction], list[str]]:
