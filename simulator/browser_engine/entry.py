@@ -60,7 +60,8 @@ class Connection:
 
     def _respond(self, number: int, method: str, path: str, body: JsonObject) -> None:
         try:
-            status, answer = routes.answer(self.laboratory, method, path, body)
+            with rare_collections():
+                status, answer = routes.answer(self.laboratory, method, path, body)
             if isinstance(answer, Generator):
                 self._slow[number] = status, answer
                 return

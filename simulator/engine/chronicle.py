@@ -209,19 +209,24 @@ class Chronicle:
             self._now |= {(node["id"], name): value for name, value in node["fields"].items()}
 
     def _put(self, number, sent_ns, at_ns, cause, src, dst, kind, fate, what) -> None:
-        columns = (self._sent, self._at, self._cause, self._src, self._dst, self._kind, self._fate, self._what)
+        self._reserve(number)
+        self._sent[number], self._at[number], self._cause[number] = sent_ns, at_ns, cause
+        self._src[number], self._dst[number], self._kind[number] = src, dst, kind
+        self._fate[number], self._what[number] = fate, what
+
+    def _reserve(self, number: int) -> None:
         missing = number + 1 - len(self._what)
         if missing > 0:
+            columns = (self._sent, self._at, self._cause, self._src, self._dst, self._kind, self._fate, self._what)
             for column, nothing in zip(columns, (0, 0, -1, OUTSIDE, OUTSIDE, 0, IN_FLIGHT, UNKNOWN), strict=True):
                 column.extend([nothing] * missing)
-        for column, value in zip(columns, (sent_ns, at_ns, cause, src, dst, kind, fate, what), strict=True):
-            column[number] = value
 
     def _add_messages(self, tables: dict) -> None:
         columns = tables.get("messages")
         if not columns:
             return
         names = ("id", "sent_ns", "arrive_ns", "cause", "src", "dst", "kind", "fate")
+        self._reserve(int(max(columns["id"], default=-1)))
         for row, body in zip(zip(*(_whole(columns[name]) for name in names), strict=True), tables["bodies"], strict=True):
             self._put(*row, MESSAGE)
             self._bodies[row[0]] = body

@@ -4,6 +4,7 @@ from bisect import bisect_left
 
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.clock import MS
+from simulator.engine.plain import REMEMBERED
 
 SHORT, SHOWN = 60, 120
 """Characters: of a collection that is told whole, and of any value in a sentence; longer ones are cut."""
@@ -63,14 +64,17 @@ def words(name: str) -> str:
     return name if "-" in name else name.removesuffix("_ns").replace("_", " ")
 
 
-def told(value, name: str = "", times: tuple[str, ...] = ()) -> str:
-    """A field's JSON value as a person reads it. name: the field's. times: the fields that hold times besides those in _ns."""
+def told(value, name: str = "", times: tuple[str, ...] = (), known: dict | None = None) -> str:
+    """A field's JSON value as a person reads it. name: the field's. times: the fields that hold times besides those in _ns.
+
+    known: remembers the texts of records, which the successive values of a log share. They must not change in the meantime.
+    """
     if value is None or isinstance(value, bool):
         return {None: "none", True: "yes", False: "no"}[value]
     if isinstance(value, dict):
-        return ", ".join(f"{words(key)} {_part(inner, key, name, times)}" for key, inner in value.items()) or "empty"
+        return ", ".join([f"{words(key)} {_part(inner, key, name, times, known)}" for key, inner in value.items()]) or "empty"
     if isinstance(value, (list, tuple)):
-        return ", ".join(_part(one, name, name, times) for one in value) or "empty"
+        return ", ".join([_part(one, name, name, times, known) for one in value]) or "empty"
     if isinstance(value, int) and _is_time(name, times):
         return f"{value / (1000 * MS):.3f} s" if abs(value) >= 100 * MS else f"{value / MS:.3g} ms"
     return f"{value:g}" if isinstance(value, float) else str(value)
@@ -85,11 +89,19 @@ def _is_time(name: str, times: tuple[str, ...]) -> bool:
     return name.endswith("_ns") or name in times
 
 
-def _part(value, key: str, name: str, times: tuple[str, ...]) -> str:
+def _part(value, key: str, name: str, times: tuple[str, ...], known: dict | None = None) -> str:
     """The part `key` of the field `name`: of a record only what it says, of a map or list of times a time."""
-    if isinstance(value, dict) and value:
-        value = {inner: one for inner, one in value.items() if one is not False and one not in (None, "", [], {})} or value
-    return told(value, name if _is_time(name, times) and not _is_time(key, times) else key, times)
+    if known and (remembered := known.get((id(value), key, name))):
+        return remembered[1]
+    shown = value
+    if isinstance(value, dict):
+        shown = {inner: one for inner, one in value.items() if one is not False and one not in (None, "", [], {})} or value
+    text = told(shown, name if _is_time(name, times) and not _is_time(key, times) else key, times, known)
+    if known is not None and isinstance(value, (dict, list)):
+        if len(known) >= REMEMBERED:
+            known.clear()
+        known[id(value), key, name] = value, text  # holding the value keeps its id from being reused
+    return text
 
 
 def told_news(before, after, name: str = "", times: tuple[str, ...] = ()) -> str:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Self
 from simulator.advice.simulation_advice import advice_for
 from simulator.engine.measure import MeasureChange, compared
 from simulator.engine.metrics.timeline import Timeline
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.inputs.simulation_inputs import log_summary
 from simulator.python_api import display, run_tables
 from simulator.python_api.arguments import ActionLike, Options, check_progress, require_choice, require_type
@@ -215,7 +216,7 @@ class Run(Outcome):
         return {name: rows for name, key in SUMMARY_TABLES.items() if isinstance(rows := self.result.raw.get(key), list)}
 
     def _again(self, read: run_tables.Reader) -> Table:
-        with user_errors():
+        with user_errors(), rare_collections():
             playing = _prepare(load_scenario(self.scenario))
             table = read(playing)
         if playing.digest() != self.digest:

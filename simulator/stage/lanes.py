@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from simulator.engine.causality import Causality
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.histories.verdicts import verdicts_of
@@ -66,6 +67,7 @@ class Lane:
         return explanation.explanations(self.run, self.causality(), moments_ns)
 
 
+@rare_collections()
 def play_lane(inputs: Inputs, label: str = "", max_bytes: int = MAX_TRACE_BYTES) -> Lane:
     """Simulate `inputs` to the end. Raises Mistake if the trace is larger than `max_bytes`."""
     document, payloads, size = inputs.document, [], 0
@@ -101,6 +103,7 @@ def stage_file(lanes: Sequence[Lane], at_ns: int = 0) -> str:
     return html_file.assemble(lambda: read_only_data(runs, comparison), blocks, analyses, at_ns)
 
 
+@rare_collections()
 def pack_lanes(lanes: Sequence[Lane]) -> tuple[list[bytes], html_file.Analyses]:
     """The block of each lane's segments for an HTML file, and their explanations and verdicts."""
     blocks = [bundle_payloads(lane.payloads.copy, html_file.MAX_BLOCKS // len(lanes), ZLIB_LEVEL).block for lane in lanes]

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import BinaryIO
 
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, name_of
 from simulator.importers.proxies.joined_files import Places, relocate_errors
@@ -132,6 +133,7 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
     return read_files({MAIN: file.read(MAX_BYTES + 1)}, upstream, include_root)
 
 
+@rare_collections()
 def read_files(files: dict[str, bytes], upstream: str | None, include_root: Path | None) -> ProxySetup:
     """Like `read`, for the files of a folder or of an upload: see folders.py."""
     product, configuration = parse_files(files, include_root)

@@ -27,14 +27,14 @@ def trace(story: Chronicle) -> Iterator[str]:
 
 def events(story: Chronicle) -> Iterator[dict]:
     """The trace events. Times (`ts`, `dur`) are in microseconds, with nanoseconds as fractions."""
-    threads = _threads(story)
+    threads, known = _threads(story), {}
     yield from _names(story, threads)
     for event in story.events():
         if event.what == "action":
             row = story.action(event.id)
             yield _instant(row.get("said") or event.kind, event.at_ns, threads[event.node], "action", "t" if event.node else "g")
         if event.what != "action" or event.node:
-            yield _slice(story, event, threads)
+            yield _slice(story, event, threads, known)
     for message in story.messages():
         if message.fate == DELIVERED and message.cause >= 0:
             about = {"name": message.kind, "cat": "message", "id": message.id}
@@ -67,9 +67,9 @@ def _names(story: Chronicle, threads: dict) -> Iterator[dict]:
         yield {"ph": "M", "name": "thread_sort_index", **place, "args": {"sort_index": place["tid"]}}
 
 
-def _slice(story: Chronicle, event: Event, threads: dict) -> dict:
+def _slice(story: Chronicle, event: Event, threads: dict, known: dict) -> dict:
     """An Action that a node handled is one too: arrows begin and end on slices only."""
-    args = {"event": event.id, "cause": event.cause, "what": sentence(story, event), **event.body}
+    args = {"event": event.id, "cause": event.cause, "what": sentence(story, event, known), **event.body}
     return {"ph": "X", "name": event.kind or event.what, "cat": event.what, "ts": event.at_ns / 1000, "dur": SLICE_US,
             **threads[event.node], "args": args}
 

@@ -21,11 +21,12 @@ OUTSIDE = "outside"
 
 def lines(story: Chronicle) -> Iterator[str]:
     """The log, a line at a time, each with its line end; oldest first."""
+    hosts, known = {node: _host(node) for node in ("", *story.nodes)}, {}
     for number, clock in clocks(story):
         event = story.event(number)
-        named = {_host(node): count for node, count in clock.items()}
-        yield sentence(story, event) + "\n"
-        yield f"{_host(event.node)} {json.dumps(named)}\n"
+        named = {hosts[node]: count for node, count in clock.items()}
+        yield sentence(story, event, known) + "\n"
+        yield f"{hosts[event.node]} {json.dumps(named)}\n"
 
 
 def _host(node: str) -> str:
@@ -33,16 +34,23 @@ def _host(node: str) -> str:
     return re.sub(r"[\s%]", lambda found: quote(found[0]), node or OUTSIDE)
 
 
-def sentence(story: Chronicle, event: Event) -> str:
-    """What happened, in English and in one line: with the time in ms, fields that changed, and what was noted."""
-    heads = {"deliver": f"got {_called(event)} from {event.src}", "timer": f"timer {_called(event)}", "start": "starts",
-             "action": f"Action {_called(event)}", "write": "disk write completed" if story.has_disks else "scheduled step"}
+def sentence(story: Chronicle, event: Event, known: dict) -> str:
+    """What happened, in English and in one line: with the time in ms, fields that changed, and what was noted. known: see `told`."""
+    called = _called(event, known)
+    heads = {"deliver": f"got {called} from {event.src}", "timer": f"timer {called}", "start": "starts",
+             "action": f"Action {called}", "write": "disk write completed" if story.has_disks else "scheduled step"}
     parts = [f"{event.at_ns / 1e6:.3f} ms {heads[event.what]}"]
-    parts += [f"{name} = {told(value)}" for name, value in story.changes.get(event.id, ())]
+    parts += [f"{name} = {told(value, known=known)}" for name, value in story.changes.get(event.id, ())]
     parts += [note["template"].format(**note["values"]) for note in story.notes.get(event.id, ())]
-    return "; ".join(" ".join(part.split()) for part in parts)
+    return "; ".join(map(_one_line, parts))
 
 
-def _called(event: Event) -> str:
-    values = ", ".join(f"{name} {told(value)}" for name, value in event.body.items())
+def _one_line(text: str) -> str:
+    """With single spaces between the words. Splitting is slow, and most texts need none: other blanks are not printable."""
+    is_tidy = text.isprintable() and "  " not in f" {text} "
+    return text if is_tidy else " ".join(text.split())
+
+
+def _called(event: Event, known: dict) -> str:
+    values = ", ".join(f"{name} {told(value, known=known)}" for name, value in event.body.items())
     return f"{event.kind} ({values})" if values else event.kind
