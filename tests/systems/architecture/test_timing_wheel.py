@@ -38,5 +38,5 @@ def test_events_at_any_time_equal_a_recount(rate_per_s, timeout_ms, seconds):
 
 def test_stale_timeouts_fill_neither_the_heap_nor_ever_more_rows():
     run = go(built(one_service(5000, 1000), keep=False), 5)
-    assert run.cells.heap_size < 1000
+    assert run.cells.heap_size < 2 * run.cells.in_system
     assert run.cells.last_timeouts < 2 * 5000

@@ -210,7 +210,6 @@ class EventKind(KernelEnum):
     PREWARM = 8  # pool and function: the keep-alive policy expects a call soon
     AUTOSCALER_TICK = 9  # pool
     SCALE_UP = 10  # pool: the autoscaler starts another environment
-    TIMEOUTS_DUE = 11  # slot of the timing wheel: its interval begins; this is not counted as an event
 
 
 class Invariant(KernelEnum):

@@ -47,19 +47,15 @@ def run(s: View, until: int, command: int, target: int, factor: float) -> int:
             continue
         if c.violations and c.collect_every:
             until = min(until, (s.violations[0].time + c.collect_every - 1) // c.collect_every * c.collect_every)
-        if c.heap_size == 0 or s.heap[0].time > until:
+        has_event = c.heap_size > 0 and s.heap[0].time <= until
+        if c.next_slot_at <= (s.heap[0].time if has_event else until):
+            c.now = c.next_slot_at
+            open_slot(s, c, until)
+        elif has_event:
+            step_event(s, c)
+        else:
             c.now = until
             return Status.FINISHED
-        event = s.heap[0]
-        c.now = event.time
-        kind, what, sequence = event.kind, event.what, event.sequence  # heap_drop overwrites `event`
-        heap_drop(s.heap, c.heap_size)
-        c.heap_size -= 1
-        if kind == EventKind.TIMEOUTS_DUE:
-            open_slot(s, c, what, until)
-        else:
-            c.events += 1
-            handle_event(s, c, kind, what, sequence)
 
 
 @plain
@@ -107,6 +103,18 @@ def step_ready_task(s: View, c: Cells) -> None:
         finish_request(s, c, task)
     else:
         receive_response(s, c, task)
+
+
+@inline
+def step_event(s: View, c: Cells) -> None:
+    """Take the earliest event off the heap and handle it."""
+    event = s.heap[0]
+    c.now = event.time
+    kind, what, sequence = event.kind, event.what, event.sequence  # heap_drop overwrites `event`
+    heap_drop(s.heap, c.heap_size)
+    c.heap_size -= 1
+    c.events += 1
+    handle_event(s, c, kind, what, sequence)
 
 
 @inline

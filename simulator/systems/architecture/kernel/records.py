@@ -27,6 +27,8 @@ class Cells(Record):
     heap_size: int = 0
     last_timeouts: int = 0  # the last block of `timeouts` that has ever been used
     free_timeouts: int = 0  # head of the list of free blocks before it
+    used_slots: int = 0  # of `wheel`: those that are not empty
+    next_slot_at: int = NEVER  # when the first of them is opened
     first_ready: int = -1  # head of the ready list, which is linked through `Task.next`
     last_ready: int = -1
     next_id: int = 0  # `id` of the next task
