@@ -202,7 +202,7 @@ def carry(s, r, stage):
             stage = leave_queue(s, r)
         if s.rules[0].pooled and stage == PENDING:
             stage = set_out(s, r)
-        if s.rules[0].faulty and stage == CONNECTING:
+        if stage == CONNECTING and s.rules[0].faulty:
             stage = keep_connecting(s, r)
         if stage == TO_SERVER:
             stage = join(s, r)
@@ -212,7 +212,7 @@ def carry(s, r, stage):
             stage = leave(s, r)
         if stage == LEAVING:
             stage = reply(s, r)
-        if s.rules[0].faulty and stage == RESENDING:
+        if stage == RESENDING and s.rules[0].faulty:
             stage = keep_resending(s, r)
         if stage == TO_BALANCER_AGAIN or stage == PASSING:
             stage = answer(s, r, stage)

@@ -89,7 +89,7 @@ def _unsown(config, asked: np.ndarray, keep: bool) -> State:
         recorded=np.zeros((2, 0), np.int64),
         pool=empty_pool(rows), nodes=np.zeros(0, NODE), slots=np.zeros(0, SLOT), groups=_groups(config),
         stops=_stops(config), **new_fronts(config, asked), tree=empty_tree(1),
-        heap=np.zeros(2 * rows + _closed(config), MESSAGE), messages=np.zeros(rows, MESSAGE),
+        heap=np.zeros(8 * rows + _closed(config), MESSAGE), messages=np.zeros(rows, MESSAGE),
         alarms=np.zeros((rows, ALARMS * int(rules["timed"][0])), ALARM),
         histogram=np.zeros((BUCKETS, 2), np.int64), rows=np.zeros((ROWS if keep else 0, len(ROW)), np.int64),
         eligible=np.zeros((balancers, 0), np.int64), choice=np.zeros(balancers, np.int64),
