@@ -36,6 +36,8 @@ def known_by_levels(state: State) -> bool:
 
 def find_older_than(state: State, now_ns: int, warm_ns: int, than_ns: int) -> np.ndarray:
     """The rows of the requests sent after the warm-up that have been in the system for longer than `than_ns`."""
+    if not state.cells["in_system"][0]:  # as usual after a graceful stop
+        return np.zeros(0, np.intp)
     in_flight = np.flatnonzero((state.pool["stage"] != NOWHERE) & (state.pool["attempt"] == 0) & (state.pool["outcome"] == IN_SYSTEM))
     sent = state.pool["sent"][in_flight]
     return in_flight[(sent >= warm_ns) & (sent < now_ns - than_ns)]

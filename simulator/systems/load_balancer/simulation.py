@@ -15,7 +15,8 @@ from simulator.parts.backends.definition import Backend
 from simulator.parts.balancing.strategies import named
 from simulator.parts.load import laws
 from simulator.systems.load_balancer import bulk_samples, export, graceful_stop, queues, server_states, span
-from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RATE, STATES, effects
+from simulator.systems.load_balancer.action_menu import list_choices
+from simulator.systems.load_balancer.actions import BY_KIND, STATES, effects
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
 from simulator.systems.load_balancer.judgement import take_account
@@ -105,6 +106,8 @@ class LoadBalancer:
             noticed = self._agenda[0][0] if self._agenda else NEVER
             if self.recorder.next_ns < until_ns:
                 bulk_samples.take_before(self, min(until_ns + 1, noticed, self._next_look))
+                if self.now_ns == until_ns:
+                    return
             stop = min(until_ns, noticed, self.recorder.next_ns, self._next_look)
             if self.now_ns < self.warm_ns <= stop:
                 self.kernel(self.warm_ns - 1)  # what is sent at this very time counts
@@ -226,18 +229,7 @@ class LoadBalancer:
 
     def actions(self) -> list[tuple[str, str, str]]:
         """(kind, target, reason) of everything that can be asked now; reason "" where it would do something."""
-        found = []
-        for spec in ACTIONS:
-            if spec.role:
-                states_now = enumerate(STATES[state] for state in self.state.nodes["state"])
-                found += [(spec.kind, f"server-{i}", spec.refused(f"server-{i}", state)) for i, state in states_now]
-                if spec.suits("balancer"):
-                    states_now = enumerate(STATES[state] for state in self.state.fronts["state"])
-                    found += [(spec.kind, f"balancer-{i}", spec.refused(f"balancer-{i}", state)) for i, state in states_now]
-            if spec.allows_no_target:
-                closed = spec.kind == "rate" and self.state.rules["closed"][0]
-                found.append((spec.kind, "", CLOSED_RATE if closed else ""))
-        return found
+        return list_choices(self.state)
 
     def keyframe(self) -> dict:
         """The visible state, complete, as JSON."""

@@ -31,8 +31,9 @@ class UserRequests:
 
     def __init__(self, run: Judged) -> None:
         kinds = run.state.kinds
-        self._run, self._left_out = run, np.flatnonzero(kinds["stream"] | kinds["fails"])
-        outcomes = (run.state.outcomes[COUNTED] - run.state.by_kind[self._left_out].sum(axis=0)).tolist()
+        self._run, (self._left_out,) = run, (kinds["stream"] | kinds["fails"]).nonzero()
+        of_all = run.state.outcomes[COUNTED]
+        outcomes = (of_all - run.state.by_kind[self._left_out].sum(axis=0) if len(self._left_out) else of_all).tolist()
         self.ok: int = outcomes[OK]
         self.failed: int = sum(outcomes) - self.ok
 

@@ -1,7 +1,7 @@
 """Computes one cell of a load balancer's stress test: all its seeds, condensed to JSON."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from statistics import fmean
 from typing import NotRequired, TypedDict
 
@@ -96,7 +96,8 @@ class Runner:
     def count(self, scenario: CellScenario, seeds: Sequence[int]) -> list[Totals]:
         """The totals of one run for each seed. It is faster than `observe`, because it does not locate the late requests."""
         document = read_cell(scenario)
-        runs = [count_totals(get_balancer(document), seed, self._build_order(document, seed)) for seed in seeds]
+        config = get_balancer(document)
+        runs = [count_totals(config, seed, order) for seed, order in self._list_orders(document, seeds)]
         self._count_cost(runs)
         return runs
 
@@ -137,23 +138,18 @@ class Runner:
         return totals
 
     def _observe(self, document: ScenarioDocument, seeds: Sequence[int], watched: Sequence[int]) -> list[Observation]:
-        runs = [observe(get_balancer(document), seed, self._build_order(document, seed), watched) for seed in seeds]
+        config = get_balancer(document)
+        runs = [observe(config, seed, order, watched) for seed, order in self._list_orders(document, seeds)]
         self._count_cost([run.totals for run in runs])
         return runs
 
-    def _build_order(self, document: ScenarioDocument, seed: int) -> Order:
+    def _list_orders(self, document: ScenarioDocument, seeds: Sequence[int]) -> Iterator[tuple[int, Order]]:
+        """One at a time, because the traffic of a seed may be large."""
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
-        inputs, steps = replayed(document, self._inputs, seed, actions), _count_steps(document, self._steps)
-        return Order(
-            document.duration_ns,
-            document.warm_up_ns,
-            steps,
-            actions,
-            inputs,
-            self._beat,
-            late_ns=self._late_ns,
-            class_late_ns=self._class_late_ns,
-        )
+        times = document.duration_ns, document.warm_up_ns, _count_steps(document, self._steps)
+        for seed in seeds:
+            inputs = replayed(document, self._inputs, seed, actions)
+            yield seed, Order(*times, actions, inputs, self._beat, late_ns=self._late_ns, class_late_ns=self._class_late_ns)
 
     def _count_cost(self, runs: Sequence[Totals]) -> None:
         self.events += sum(run.events for run in runs)

@@ -2,7 +2,6 @@
 
 from simulator.engine.action import ActionSpec, Param
 from simulator.engine.words import N_
-from simulator.parts.load.options import CLOSED_RATE as CLOSED_RATE
 
 STATES = ("up", "down", "paused", "draining", "removed", "starting")
 UP, DOWN, PAUSED, DRAINING, REMOVED, STARTING = range(6)

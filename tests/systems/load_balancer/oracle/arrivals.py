@@ -8,7 +8,7 @@ from simulator.engine.clock import MS, NEVER, S
 from simulator.parts.load import laws, workload
 from simulator.parts.load.rate_curve import cumulated, expected_until, reached_at
 from simulator.parts.load.workload import source_of
-from simulator.systems.load_balancer.actions import CLOSED_RATE
+from simulator.parts.load.options import CLOSED_RATE
 from simulator.systems.load_balancer.layout import FIRST_ATTACK, IN_SYSTEM, OK
 from tests.systems.load_balancer.oracle.attempts import Attempt
 
