@@ -2,7 +2,7 @@
 
 from simulator.engine.clock import MS
 from simulator.systems.architecture.kernel.enums import TIME_USES, TimeUse
-from simulator.systems.architecture.translation.state import INITIAL_TASKS
+from simulator.systems.architecture.translation.state import INITIAL_ENTRIES
 from tests.systems.architecture.diagrams import built, clients, constant, go, service
 
 
@@ -18,6 +18,6 @@ def test_path_of_many_repetitions_is_merged_without_loss():
 
 def test_no_entry_is_lost_when_their_table_grows():
     run = go(built({"parts": [clients(10_000), service("app", constant(500), cores=1000)]}, keep=False), 1)
-    assert len(run.state.path_entries) > INITIAL_TASKS
+    assert len(run.state.path_entries) > INITIAL_ENTRIES
     assert run.cells.free_entries + run.state.tasks["path_length"].sum() == len(run.state.path_entries)
     assert run.cells.unaccounted == 0 < run.state.clients["succeeded"][0]

@@ -65,7 +65,7 @@ def start_call(s: View, c: Cells, task: Task, op: Op) -> None:
         start_attempt(s, c, task)
 
 
-@plain
+@inline
 def start_attempt(s: View, c: Cells, task: Task) -> None:
     """Make an attempt of the current CALL. One that a breaker will reject does not wait for a connection first."""
     link_id = s.ops[task.pc].link
@@ -197,7 +197,7 @@ def end_in_flight(s: View, attempt: Task) -> None:
         s.in_flight[attempt.link, attempt.node] -= 1
 
 
-@plain
+@inline
 def receive_response(s: View, c: Cells, attempt: Task) -> None:
     """Hand an attempt's response to its caller, unless that has stopped waiting, and free the attempt."""
     task, link = s.tasks[attempt.parent], s.links[attempt.link]
@@ -342,7 +342,7 @@ def fail_call(s: View, c: Cells, task: Task, outcome: Outcome) -> None:
         fail(s, c, task, outcome)
 
 
-@plain
+@inline
 def finish_repetition(s: View, c: Cells, task: Task) -> None:
     """Continue with the next repetition of the CALL, or with the next operation."""
     op = s.ops[task.pc]

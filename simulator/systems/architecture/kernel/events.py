@@ -94,7 +94,7 @@ def free_task(s: View, c: Cells, task: Task) -> None:
     c.free_rows += 1
 
 
-@plain
+@inline
 def is_orphan(s: View, task: Task) -> bool:
     """Whether the call that a task belongs to has already ended."""
     frame = s.tasks[task.frame]

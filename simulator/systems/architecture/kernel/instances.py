@@ -42,7 +42,7 @@ from simulator.systems.architecture.kernel.samples import sample_row
 # Threads
 
 
-@plain
+@inline
 def arrive(s: View, c: Cells, call: Task) -> None:
     """Admit, queue or refuse a call that has reached its instance."""
     node = s.nodes[call.node]
@@ -67,14 +67,23 @@ def arrive(s: View, c: Cells, call: Task) -> None:
             refuse(s, c, call, Outcome.REJECTED)
     else:
         track_arrival(s, call)
-        queue_for_thread(s, c, call)
-        dispatch_threads(s, c, node)
+        request_thread(s, c, call, node)
 
 
 @plain
 def is_pooled(s: View, task: Task) -> bool:
     """Whether a call came over a connection of a pool."""
     return task.link >= 0 and s.links[task.link].first_pool >= 0
+
+
+@inline
+def request_thread(s: View, c: Cells, call: Task, node: Node) -> None:
+    """Give a call a thread, or queue it for one."""
+    if node.thread_queue == 0 and node.free_threads > 0 and node.state == NodeState.UP:
+        take_thread(s, c, call, node)
+    else:
+        queue_for_thread(s, c, call)
+        dispatch_threads(s, c, node)
 
 
 @plain
@@ -100,11 +109,17 @@ def dispatch_threads(s: View, c: Cells, node: Node) -> None:
         node.thread_queue_head = call.next
         node.thread_queue -= 1
         node.thread_queue_area += c.now
-        node.free_threads -= 1
-        node.thread_area -= c.now
-        call.holds_thread = True
-        make_ready(s, c, call, Stage.BEGINNING)
+        take_thread(s, c, call, node)
     node.longest_queue = max(node.longest_queue, node.core_queue + node.thread_queue)
+
+
+@inline
+def take_thread(s: View, c: Cells, call: Task, node: Node) -> None:
+    """Let a call begin on a free thread."""
+    node.free_threads -= 1
+    node.thread_area -= c.now
+    call.holds_thread = True
+    make_ready(s, c, call, Stage.BEGINNING)
 
 
 @inline
@@ -146,7 +161,8 @@ def respond(s: View, c: Cells, call: Task, outcome: Outcome) -> None:
         call.holds_thread = False
         node.free_threads += 1
         node.thread_area += c.now
-        dispatch_threads(s, c, node)
+        if node.thread_queue > 0:
+            dispatch_threads(s, c, node)
     call.response_message, call.response_cause = next_sequence(c), c.event
     delay = transmit(s, c, call, call.node, call.caller, True) if call.parent >= 0 else 0
     if delay == 0:
@@ -215,14 +231,17 @@ def draw_duration(s: View, task: Task, op: Op) -> float:
 
 
 @inline
-def request_core(s: View, c: Cells, task: Task, op: Op) -> None:
-    """Execute a WORK: draw its duration and queue the task for a core."""
+def request_core(s: View, c: Cells, task: Task, op: Op, node: Node) -> None:
+    """Execute a WORK: draw its duration, and give the task a core or queue it for one."""
     task.demand, task.later_demand = draw_duration(s, task, op), 0.0
-    node = s.nodes[task.node]
     if node.slots:
         track_work(s, c, task)
-    queue_for_core(s, c, task, node)
-    dispatch_cores(s, c, node)
+    if node.core_queue == 0 and node.free_cores > 0 and node.state == NodeState.UP:
+        task.since = c.now
+        take_core(s, c, task, node)
+    else:
+        queue_for_core(s, c, task, node)
+        dispatch_cores(s, c, node)
 
 
 @inline
@@ -242,34 +261,40 @@ def queue_for_core(s: View, c: Cells, task: Task, node: Node) -> None:
 
 @plain
 def dispatch_cores(s: View, c: Cells, node: Node) -> None:
-    """Give an instance's free cores to queued tasks. Tasks that are orphaned or past their deadline are dropped."""
+    """Give an instance's free cores to queued tasks."""
     while node.free_cores > 0 and node.core_queue > 0 and node.state == NodeState.UP:
         task = s.tasks[node.core_queue_head]
         node.core_queue_head = task.next
         node.core_queue -= 1
         node.core_queue_area += c.now
-        resumes = task.later_demand > 0.0
-        orphaned, late = is_orphan(s, task), c.now > task.deadline and (c.cancels_late_work or not resumes)
-        if node.slots and (orphaned or late):
-            track_dropped_work(s, c, task)
-        if orphaned:
-            abandon_branch(s, c, task)
-            continue
-        add_time(s, c, task, task.component, TimeUse.WAITING, c.now - task.since)
-        if late:
-            refuse(s, c, task, Outcome.LATE)
-            continue
-        if c.now > task.client_deadline and not resumes:
-            report_violation(s, c, Invariant.NO_LATE_WORK, task, task.endpoint)
-        node.free_cores -= 1
-        node.busy_area -= c.now
-        task.since = c.now
-        duration = laws.whole(task.demand * node.slowdown)
-        task.later_demand = 0.0
-        if 0 < node.time_slice < duration:
-            task.later_demand, duration = (duration - node.time_slice) / node.slowdown, node.time_slice
-        set_cancellable_timer(s, c, task, c.now + duration, Stage.WORKING)
+        take_core(s, c, task, node)
     node.longest_queue = max(node.longest_queue, node.core_queue + node.thread_queue)
+
+
+@inline
+def take_core(s: View, c: Cells, task: Task, node: Node) -> None:
+    """Start a task's work on a free core. A task that is orphaned or past its deadline is dropped instead."""
+    resumes = task.later_demand > 0.0
+    orphaned, late = is_orphan(s, task), c.now > task.deadline and (c.cancels_late_work or not resumes)
+    if node.slots and (orphaned or late):
+        track_dropped_work(s, c, task)
+    if orphaned:
+        abandon_branch(s, c, task)
+        return
+    add_time(s, c, task, task.component, TimeUse.WAITING, c.now - task.since)
+    if late:
+        refuse(s, c, task, Outcome.LATE)
+        return
+    if c.now > task.client_deadline and not resumes:
+        report_violation(s, c, Invariant.NO_LATE_WORK, task, task.endpoint)
+    node.free_cores -= 1
+    node.busy_area -= c.now
+    task.since = c.now
+    duration = laws.whole(task.demand * node.slowdown)
+    task.later_demand = 0.0
+    if 0 < node.time_slice < duration:
+        task.later_demand, duration = (duration - node.time_slice) / node.slowdown, node.time_slice
+    set_cancellable_timer(s, c, task, c.now + duration, Stage.WORKING)
 
 
 @plain
@@ -279,7 +304,7 @@ def set_cancellable_timer(s: View, c: Cells, task: Task, end: int, stage: Stage)
     task.due = end
 
 
-@plain
+@inline
 def finish_work(s: View, c: Cells, task: Task) -> None:
     """Release the core of a task whose work is complete or cancelled, or whose time slice has ended."""
     node = s.nodes[task.node]

@@ -30,17 +30,21 @@ def run(s: View, until: int, command: int, target: int, factor: float) -> int:
     c = s.cells[0]
     if command != Command.NONE:
         execute_command(s, c, command, target, factor)
+    new_tasks = TASKS_PER_STEP + len(s.nodes)
+    max_heap_size = len(s.heap) - EVENTS_PER_STEP - new_tasks - 2 * len(s.tasks)
+    max_timeouts = len(s.timeouts) - (new_tasks + 1) * TIMEOUT_BLOCK
+    min_entries = TASKS_PER_STEP + 2 * len(s.tasks)
+    max_logged_calls = len(s.call_checksums) - TASKS_PER_STEP - len(s.tasks) if c.logs_calls else 0
     while True:
-        new_tasks, live_tasks = TASKS_PER_STEP + len(s.nodes), len(s.tasks) - c.free_rows
         if c.free_rows < new_tasks:
             return Status.TASKS_FULL
-        if c.heap_size + EVENTS_PER_STEP + new_tasks + 2 * live_tasks > len(s.heap):
+        if c.heap_size > max_heap_size:
             return Status.HEAP_FULL
-        if c.last_timeouts + (new_tasks + 1) * TIMEOUT_BLOCK > len(s.timeouts):
+        if c.last_timeouts > max_timeouts:
             return Status.TIMEOUTS_FULL
-        if c.free_entries < TASKS_PER_STEP + 2 * live_tasks:
+        if c.free_entries < min_entries:
             return Status.PATHS_FULL
-        if c.logs_calls and (c.logged_calls + TASKS_PER_STEP + live_tasks > len(s.call_checksums) or c.logged_rows >= SAMPLED_ROWS):
+        if c.logged_calls > max_logged_calls or c.logged_rows >= SAMPLED_ROWS:
             return Status.CALL_LOG_FULL
         if c.first_ready >= 0:
             step_ready_task(s, c)

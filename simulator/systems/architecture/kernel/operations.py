@@ -2,7 +2,7 @@
 
 from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
-from simulator.parts.jit.inner import plain
+from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.branching import execute_branch
 from simulator.systems.architecture.kernel.caches import cache_get, cache_invalidate, cache_put, end_refresh
@@ -33,7 +33,7 @@ from simulator.systems.architecture.kernel.side_effects import apply_effect, aud
 from simulator.systems.architecture.kernel.threats import execute_threat
 
 
-@plain
+@inline
 def execute(s: View, c: Cells, task: Task) -> None:
     """Execute the task's current operation. Each handler advances `pc` and makes the task ready, or leaves it waiting."""
     c.event = task.event
@@ -42,13 +42,14 @@ def execute(s: View, c: Cells, task: Task) -> None:
             release_connection(s, c, task)
         abandon_branch(s, c, task)
         return
-    if s.nodes[task.node].state == NodeState.PAUSED:
+    node = s.nodes[task.node]
+    if node.state == NodeState.PAUSED:
         task.stage = Stage.SUSPENDED
         return
     op = s.ops[task.pc]
     code = op.code
     if code == Opcode.WORK:
-        request_core(s, c, task, op)
+        request_core(s, c, task, op, node)
     elif code == Opcode.CALL:
         start_call(s, c, task, op)
     elif code == Opcode.FORK:
@@ -56,7 +57,7 @@ def execute(s: View, c: Cells, task: Task) -> None:
     elif code == Opcode.JOIN:
         join(s, c, task)
     elif code == Opcode.RETURN:
-        fails = s.nodes[task.node].error_share > 0.0 and inject_error(s, task, True)
+        fails = node.error_share > 0.0 and inject_error(s, task, True)
         respond(s, c, task, Outcome.FAILED if fails else Outcome.OK)
     elif code == Opcode.FAIL and (op.probability >= 1.0 or uniform(op.key, task.draw) < op.probability):
         count_error(s, task)

@@ -44,7 +44,7 @@ from simulator.systems.architecture.translation.program import AUDIT, Program
 from simulator.systems.architecture.translation.sample_tables import decks
 from simulator.systems.architecture.translation.zones import zones
 
-INITIAL_TASKS, LOGGED_CALLS, MAX_VIOLATIONS = 4096, 16_384, 64
+INITIAL_TASKS, INITIAL_ENTRIES, LOGGED_CALLS, MAX_VIOLATIONS = 4096, 12_288, 32_768, 64
 UNLIMITED = 1 << 40
 QUEUE_CORES = 4
 
@@ -63,10 +63,10 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     state = State(
         cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
         tasks=free_rows(Task, 0, INITIAL_TASKS),
-        heap=new_table(Event, 2 * INITIAL_TASKS + sum(_closed_users(client) for client in config.clients)),
+        heap=new_table(Event, 4 * INITIAL_TASKS + sum(_closed_users(client) for client in config.clients)),
         wheel=np.zeros(WHEEL_SLOTS, np.int64),
         timeouts=new_table(Timeout, 2 * INITIAL_TASKS),
-        path_entries=free_rows(PathEntry, 0, INITIAL_TASKS),
+        path_entries=free_rows(PathEntry, 0, INITIAL_ENTRIES),
         path_sums=np.zeros(len(components) * TIME_USES, np.int64),
         ops=table_of(Op, program.ops),
         demands=np.array(program.demands),
@@ -130,7 +130,7 @@ def with_eligible(state: State, program: Program, component_id: int, nodes: Sequ
 def _cells(config: Config, warm_ns: int, logs_calls: bool, network_altered: bool) -> Cells:
     return Cells(
         free_rows=INITIAL_TASKS,
-        free_entries=INITIAL_TASKS,
+        free_entries=INITIAL_ENTRIES,
         logs_calls=logs_calls,
         warm_up_end=warm_ns,
         users=sum(client.people for client in config.clients),
