@@ -17,17 +17,32 @@ if TYPE_CHECKING:
 
 POINTS_AT_MOST = 2**23
 """Of one node: point i of node n is draw n * 2**23 + i."""
+INDEX_BITS = 31
 
 
 def ring(nodes: Sequence[int], points: Sequence[int], key: int) -> "tuple[np.ndarray, np.ndarray]":
     """(positions in 0 .. 2**32 - 1, ascending; the node of each) of so many points for each of the nodes."""
     import numpy as np  # the protocols need only `positions_of`
 
-    indices = [node * POINTS_AT_MOST + np.arange(count, dtype=np.int64) for node, count in zip(nodes, points, strict=True)]
-    positions = (bits(key, np.concatenate([np.zeros(0, np.int64), *indices])) >> np.uint64(32)).astype(np.int64)
-    owners = np.repeat(np.array(nodes, np.int64), points)
-    order = np.argsort(positions, kind="stable")
-    return positions[order], owners[order]
+    owners, numbers = number_points(nodes, points)
+    return sort_points((bits(key, owners * POINTS_AT_MOST + numbers) >> np.uint64(32)).astype(np.int64), owners)
+
+
+def number_points(nodes: Sequence[int], points: Sequence[int]) -> "tuple[np.ndarray, np.ndarray]":
+    """(the node of each point, its number among that node's) for so many points of each of the nodes."""
+    import numpy as np
+
+    counts = np.array(points, np.intp)
+    owners = np.repeat(np.array(nodes, np.int64), counts)
+    return owners, np.arange(len(owners), dtype=np.int64) - np.repeat(np.cumsum(counts) - counts, counts)
+
+
+def sort_points(positions: "np.ndarray", owners: "np.ndarray") -> "tuple[np.ndarray, np.ndarray]":
+    """Both by position, and otherwise in their order. Sorting plain numbers is many times faster than a stable argsort."""
+    import numpy as np
+
+    numbered = np.sort(positions << INDEX_BITS | np.arange(len(positions), dtype=np.int64))
+    return numbered >> INDEX_BITS, owners[numbered & ((1 << INDEX_BITS) - 1)]
 
 
 @lru_cache(maxsize=256)

@@ -9,12 +9,14 @@ from collections.abc import Sequence
 from functools import lru_cache
 from heapq import heappop, heappush
 from math import gcd
+from typing import cast
 from zlib import crc32
 
 import numpy as np
 from numpy.typing import NDArray
 
 from simulator.parts.balancing.proxy_hashes import avalanche
+from simulator.parts.ring import number_points, sort_points
 
 Table = NDArray[np.int64]
 Weights = tuple[int, ...]
@@ -26,6 +28,12 @@ HAPROXY_TURNS = 16
 """Turns in a cycle of roundrobin per unit of weight."""
 MAX_TOTAL_WEIGHT = 4096
 """Larger weights are scaled down, which bounds the time to build a table."""
+
+
+def describe_servers(servers: Sequence[int], weight: Sequence[float]) -> tuple[tuple[int, ...], Weights]:
+    """The arguments of a strategy's `build` as the tables here take them: the servers, and the integer weight of each."""
+    numbers = np.asarray(servers, np.intp)
+    return tuple(numbers.tolist()), integer_weights(np.asarray(weight)[numbers].tolist())
 
 
 def integer_weights(weights: Sequence[float]) -> Weights:
@@ -51,11 +59,9 @@ def nginx_ring(names: tuple[int, ...], weights: Weights) -> Table:
 @lru_cache(maxsize=8)
 def haproxy_ring(servers: tuple[int, ...], weights: Weights) -> Table:
     """HAProxy's ring, which depends only on the servers' positions in the backend and on their weights."""
-    counts = HAPROXY_POINTS * np.minimum(np.array(weights, np.int64), HAPROXY_MAX_WEIGHT)
-    owners = np.repeat(np.array(servers, np.int64), counts)
-    numbers = np.arange(len(owners)) - np.repeat(np.cumsum(counts) - counts, counts)
+    owners, numbers = number_points(servers, [HAPROXY_POINTS * min(weight, HAPROXY_MAX_WEIGHT) for weight in weights])
     inputs = (owners + 1) * HAPROXY_POINTS * HAPROXY_MAX_WEIGHT + numbers
-    return _ring(np.fromiter(map(avalanche, inputs.tolist()), np.int64, len(inputs)), owners)
+    return _ring(cast(Table, avalanche(cast(int, inputs))), owners)  # its operators also work on arrays
 
 
 @lru_cache(maxsize=8)
@@ -95,5 +101,4 @@ def haproxy_cycle(servers: tuple[int, ...], weights: Weights) -> Table:
 
 
 def _ring(positions: Table, owners: Table) -> Table:
-    order = np.argsort(positions, kind="stable")
-    return np.concatenate([np.array([len(order)]), positions[order], owners[order]]).astype(np.int64)
+    return np.concatenate([np.array([len(owners)], np.int64), *sort_points(positions, owners)])

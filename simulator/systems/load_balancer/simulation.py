@@ -24,6 +24,7 @@ from simulator.systems.load_balancer.kernel import balancer_arrays, initial_stat
 from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
 from simulator.systems.load_balancer.kernel.event_loop import EVENTS_AT_ONCE
 from simulator.systems.load_balancer.kernel.proxy_state import recorded_sources
+from simulator.systems.load_balancer.kernel.strategy_tables import TableBuilder
 from simulator.systems.load_balancer.kernel.workspace import addresses
 from simulator.systems.load_balancer.layout import (
     CHANGED, FINISHED, HEAP_FULL, OK, POOL_FULL, ROWS_AT_ONCE, TABLE_STALE, TOTAL, State,
@@ -65,6 +66,7 @@ class LoadBalancer:
             self.state = self.state._replace(sources=recorded_sources(config, inputs))
         self.recorder = Recorder(cut, keep)
         self.strategy = named(config.strategy.name)
+        self._tables = TableBuilder(self.strategy)
         self.expected = expected_requests(config, cut.duration_ns, inputs)
         self._standstill = StandstillDetector(int(self.state.rules["closed"][0]))
         self.choose_kernel()
@@ -153,6 +155,7 @@ class LoadBalancer:
     def begin_again(self, seed: int) -> None:
         """From the beginning with another seed; only where nobody has acted, nothing is recorded, and it was `undisturbed` all along."""
         self.state = states.new_state(self.config, seed, NOTHING_RECORDED, NOBODY, self.warm_ns, keep=False)
+        self._tables = TableBuilder(self.strategy)
         self.build_table()
         self.recorder = Recorder(self.cut, keep=False)
         self.now_ns = 0
@@ -365,8 +368,7 @@ class LoadBalancer:
     def build_table(self) -> None:
         """The servers that may be chosen have changed: so may what the strategy has built of them."""
         self.cells["stale"] = 0
-        if self.strategy.build is not None:
-            self.state = states.with_table(self.state, self.strategy)
+        self.state = self._tables.update(self.state)
 
     def note_condition(self, server: int, what: int) -> None:
         """A server is HALTED, RESUMED, GONE or BACK (kernel/server_truth.py): so is what only the server knows."""

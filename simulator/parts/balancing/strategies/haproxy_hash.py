@@ -4,7 +4,7 @@ from typing import Literal
 
 from simulator.engine.words import N_
 from simulator.parts.balancing.proxy_hashes import HAPROXY, avalanche, hash_of, nearest_point, next_among
-from simulator.parts.balancing.proxy_tables import Table, haproxy_map, haproxy_ring, integer_weights
+from simulator.parts.balancing.proxy_tables import Table, describe_servers, haproxy_map, haproxy_ring
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
 from simulator.parts.balancing.strategies import strategy
 from simulator.parts.options import Option, quantity
@@ -27,7 +27,7 @@ class HAProxyHash(Option):
 def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     """The ring or the map."""
     table = haproxy_ring if params[0] else haproxy_map
-    return table(tuple(map(int, servers)), integer_weights([weight[server] for server in servers]))
+    return table(*describe_servers(servers, weight))
 
 
 @strategy(

@@ -4,7 +4,7 @@ from typing import Literal
 
 from simulator.engine.words import N_
 from simulator.parts.balancing.proxy_hashes import is_among
-from simulator.parts.balancing.proxy_tables import Table, haproxy_cycle, haproxy_map, integer_weights
+from simulator.parts.balancing.proxy_tables import Table, describe_servers, haproxy_cycle, haproxy_map
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
 from simulator.parts.balancing.strategies import strategy
 from simulator.parts.options import Option, quantity
@@ -22,7 +22,7 @@ class HAProxyRoundRobin(Option):
 def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     """One cycle of the order."""
     table = haproxy_map if params[0] else haproxy_cycle
-    return table(tuple(map(int, servers)), integer_weights([weight[server] for server in servers]))
+    return table(*describe_servers(servers, weight))
 
 
 @strategy(

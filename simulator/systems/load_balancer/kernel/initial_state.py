@@ -192,18 +192,6 @@ def with_more_rows(state: State, rows: int) -> State:
     return state._replace(rows=np.concatenate([state.rows, np.zeros((rows, state.rows.shape[1]), np.int64)]))
 
 
-def with_table(state: State, strategy) -> State:
-    """`state` with what the strategy builds of the servers that each balancer may choose now."""
-    key, everyone = int(state.rules["strategy_key"][0]), np.arange(len(state.nodes))
-    tables = [np.asarray(strategy.build(everyone if strategy.table_use == "fixed" else servers[:count], state.full_weight, state.params, key),
-                         np.int64)
-              for servers, count in zip(state.eligible, state.choice.tolist(), strict=True)]
-    table = np.zeros((len(tables), max(map(len, tables))), np.int64)
-    for row, built in zip(table, tables, strict=True):
-        row[: len(built)] = built
-    return state._replace(table=table)
-
-
 def _cells(config, keep: bool, rows: int) -> np.ndarray:
     cells = np.zeros(1, CELLS)
     cells["timeout"] = -1 if config.timeout_ms is None else laws.whole(config.timeout_ms * MS)
@@ -382,7 +370,7 @@ def _grown_tree(state: State, slots: int) -> np.ndarray:
     if len(tree) <= len(state.tree):
         return state.tree
     tree[new : new + old] = state.tree[old:]
-    rebuild(tree)
+    rebuild(tree, range(old))
     return tree
 
 
