@@ -4,17 +4,17 @@ D. Eisenbud et al., Maglev: a fast and reliable software network load balancer, 
 as equal as can be, and a change of the nodes moves few other keys.
 """
 
-from collections.abc import Iterator, Sequence
-from itertools import chain, cycle, islice
+from collections.abc import Sequence
 
 import numpy as np
 
+from simulator.parts.balancing.planned_tables import EMPTY, WIDTH, find_records, plan_table
 from simulator.parts.hashing import bits
 
-Wish = tuple[int, Iterator[int]]
-"""A node, and the places that it can still get, in its order."""
-
-LEAST_BATCH = 128
+PLACE, SKIP, SHARE, TURNS = range(1, 5)
+"""Fields of a node's record in the plan: the next place that it wants, and how much of a turn it gets in a round and has saved."""
+TURN = 2**60
+NEARLY_A_TURN = TURN - TURN // 10**9
 
 
 def orders(nodes: Sequence[int], size: int, key: int) -> tuple[list[int], list[int]]:
@@ -24,47 +24,27 @@ def orders(nodes: Sequence[int], size: int, key: int) -> tuple[list[int], list[i
     return offsets.tolist(), (skips + np.uint64(1)).tolist()
 
 
-def maglev(nodes: Sequence[int], weights: Sequence[float], size: int, key: int) -> list[int]:
-    """The node of each of `size` places. With weights, a node takes its turn only as often as its weight allows
+def plan_maglev(nodes: Sequence[int], weights: Sequence[float], size: int, key: int) -> np.ndarray:
+    """The plan of a table of `size` places. With weights, a node takes its turn only as often as its weight allows
     (Envoy 1.31, MaglevTable): as often as the heaviest, times its share of that one's weight."""
-    table, is_free = [-1] * size, bytearray([1]) * size
-    wishes = [(int(node), _list_free_places(offset, skip, is_free, size // len(nodes)))
-              for node, offset, skip in zip(nodes, *orders(nodes, size, key), strict=True)]
-    for node, places in islice(_take_turns(wishes, weights), size):
-        place = next(places)
-        table[place] = node
-        is_free[place] = 0
-    return table
+    shares = np.asarray(weights, float) / max(weights, default=1.0)
+    return plan_table(size, nodes, *orders(nodes, size, key), (shares * TURN).astype(np.int64))
 
 
-def _take_turns(wishes: Sequence[Wish], weights: Sequence[float]) -> Iterator[Wish]:
-    """The nodes in the order of their turns, without end."""
-    if len(set(weights)) <= 1:
-        return cycle(wishes)
-    heaviest = max(weights)
-    return _take_weighted_turns(wishes, [float(weight / heaviest) for weight in weights])
-
-
-def _take_weighted_turns(wishes: Sequence[Wish], shares: Sequence[float]) -> Iterator[Wish]:
-    turns = [0.0] * len(shares)
-    while True:
-        for i, share in enumerate(shares):
-            turns[i] += share
-            if turns[i] >= 1.0 - 1e-9:
-                turns[i] -= 1.0
-                yield wishes[i]
-
-
-def _list_free_places(offset: int, skip: int, is_free: bytearray, batch: int) -> Iterator[int]:
-    """The places in a node's order that are free when it asks. Nine of ten are taken by then, and NumPy drops most of those."""
-    size, view = len(is_free), np.frombuffer(is_free, np.bool_)
-
-    def list_batches() -> Iterator[list[int]]:
-        start, count = 0, max(batch // 2, LEAST_BATCH)
-        while start < size:
-            places = np.arange(offset + start * skip, offset + min(start + count, size) * skip, skip, dtype=np.int64)
-            places -= places // size * size  # NumPy divides by a constant much faster than it takes a remainder
-            yield places[view[places]].tolist()
-            start, count = start + count, count + count // 3
-
-    return filter(is_free.__getitem__, chain.from_iterable(list_batches()))
+def fill_maglev(table):
+    """Turn a plan into [size, the node of each place]. Compiled by Numba."""
+    size, filled = -table[0], 0
+    first, count = find_records(table)
+    while filled < size:
+        for i in range(count):
+            record = first + WIDTH * i
+            table[record + TURNS] += table[record + SHARE]
+            if table[record + TURNS] >= NEARLY_A_TURN and filled < size:
+                table[record + TURNS] -= TURN
+                place, skip = table[record + PLACE], table[record + SKIP]
+                while table[1 + place] != EMPTY:
+                    place += skip
+                    place -= size * (place >= size)
+                table[1 + place], table[record + PLACE] = table[record], place
+                filled += 1
+    table[0] = size

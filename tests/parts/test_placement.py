@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 
-from simulator.parts.maglev import maglev, orders
+from simulator.parts.maglev import fill_maglev, orders, plan_maglev
 from simulator.parts.placement import by_jumps, by_score, copied, modulo, on_ring, without
 from simulator.parts.rendezvous import score
 from simulator.parts.ring import points_of, positions_of, ring
@@ -66,6 +66,12 @@ def test_points_follow_the_weights_and_the_bounds_of_the_ring():
 def test_rendezvous_goes_by_the_weights():
     counts = np.bincount([rendezvous(1, item, [0, 1, 2], [1.0, 2.0, 5.0]) for item in range(20_000)]) / 20_000
     assert counts == pytest.approx([0.125, 0.25, 0.625], abs=0.015)
+
+
+def maglev(nodes, weights, size, key):
+    table = plan_maglev(nodes, weights, size, key).tolist()
+    fill_maglev(table)
+    return table[1 : 1 + size]
 
 
 def paper(nodes, size, key):

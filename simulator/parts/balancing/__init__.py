@@ -7,7 +7,7 @@ to `observe`.
 
 Kernels call these functions by address, so a kernel is compiled once for all strategies. Whatever `pick` calls must stay within the
 Python that Numba compiles, as distinct.py, hashing.py and weighted_draw.py do. proxy_hashes.py and proxy_tables.py reproduce
-the hashing of NGINX and HAProxy.
+the hashing of NGINX and HAProxy, and haproxy_orders.py its orders. planned_tables.py lets compiled code fill a table.
 
 A strategy that compares all servers keeps an index, so that its cost hardly grows with their number. changes.py tells it which servers to
 look at again. ranking.py, credits.py and weighted_draw.py are such indexes, laid out by forest.py.

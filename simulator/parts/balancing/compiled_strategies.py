@@ -7,14 +7,16 @@ from types import FunctionType, ModuleType
 from typing import NamedTuple
 
 from simulator.engine import chance
-from simulator.parts import rendezvous
+from simulator.parts import maglev, rendezvous
 from simulator.parts.balancing import (
     changes,
     credits,
     distinct,
     forest,
+    haproxy_orders,
     hashing,
     outcomes,
+    planned_tables,
     proxy_hashes,
     ranking,
     strategies,
@@ -26,8 +28,8 @@ from simulator.parts.jit.compilation import Unit, address
 from simulator.parts.jit.inner import make_jitable
 from simulator.parts.jit.state_view import StateView, signature_of
 
-INDEXES = (changes, credits, forest, ranking, weighted_draw)
-USED = (chance, random_numbers, distinct, hashing, outcomes, proxy_hashes, rendezvous, strategies, *INDEXES)
+HELPERS = (changes, credits, forest, haproxy_orders, hashing, maglev, planned_tables, proxy_hashes, ranking, rendezvous, weighted_draw)
+USED = (chance, random_numbers, distinct, outcomes, strategies, *HELPERS)
 """The modules that a strategy may use besides its own."""
 
 
@@ -36,7 +38,7 @@ def _list_functions(module: ModuleType) -> list[FunctionType]:
 
 
 make_jitable(distinct.another, forceinline=True)
-for _module in (hashing, proxy_hashes, rendezvous, *INDEXES):
+for _module in HELPERS:
     for _function in _list_functions(_module):
         make_jitable(_function)
 

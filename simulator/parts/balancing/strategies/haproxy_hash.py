@@ -3,6 +3,8 @@
 from typing import Literal
 
 from simulator.engine.words import N_
+from simulator.parts.balancing.haproxy_orders import fill_map
+from simulator.parts.balancing.planned_tables import Plan
 from simulator.parts.balancing.proxy_hashes import HAPROXY, avalanche, hash_of, nearest_point, next_among
 from simulator.parts.balancing.proxy_tables import Table, describe_servers, haproxy_map, haproxy_ring
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
@@ -53,7 +55,7 @@ def pick(
     in_flight: Integers,
     weight: Floats,
     truth: Rows,
-    table: Integers,
+    table: Plan,
     memory: Rows,
     shared: Cells,
     params: Floats,
@@ -62,5 +64,7 @@ def pick(
     """The server of the source's hash. Only the ring can avoid a server."""
     position = hash_of(key, source, HAPROXY)
     if params[0] == 0.0:
+        if table[0] < 0:
+            fill_map(table)
         return table[1 + position % table[0]]
     return next_among(table, nearest_point(table, avalanche(position)), servers, count)

@@ -3,6 +3,8 @@
 from typing import Literal
 
 from simulator.engine.words import N_
+from simulator.parts.balancing.haproxy_orders import fill_cycle, fill_map
+from simulator.parts.balancing.planned_tables import Plan
 from simulator.parts.balancing.proxy_hashes import is_among
 from simulator.parts.balancing.proxy_tables import Table, describe_servers, haproxy_cycle, haproxy_map
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
@@ -46,13 +48,17 @@ def pick(
     in_flight: Integers,
     weight: Floats,
     truth: Rows,
-    table: Integers,
+    table: Plan,
     memory: Rows,
     shared: Cells,
     params: Floats,
     key: int,
 ) -> int:
     """The next server of the cycle that may be chosen. Backup servers are not in the cycle, and take turns."""
+    if table[0] < 0 and params[0]:
+        fill_map(table)
+    if table[0] < 0:
+        fill_cycle(table)
     length = table[0]
     for step in range(length):
         place = (int(shared[0]) + step) % length

@@ -1,6 +1,5 @@
 """Maglev: one look-up in a table that the servers have filled in turns."""
 
-from functools import lru_cache
 from typing import Literal
 
 import numpy as np
@@ -9,12 +8,10 @@ from pydantic import field_validator
 from simulator.engine.words import N_
 from simulator.parts.balancing.hashing import hashed
 from simulator.parts.balancing.strategies import strategy
-from simulator.parts.maglev import maglev
+from simulator.parts.maglev import fill_maglev, plan_maglev
 from simulator.parts.options import Option, quantity
 
 EISENBUD = "D. Eisenbud et al., Maglev: a fast and reliable software network load balancer, NSDI 2016, section 3.4"
-CACHED_TABLES, MAX_CACHED_SIZE = 32, 2**17
-"""The cache holds at most 16 MB."""
 
 
 class Maglev(Option):
@@ -34,17 +31,8 @@ class Maglev(Option):
 
 
 def build(servers, weight, params, key):
-    """The server of each place."""
-    fill = _fill_table if params[0] <= MAX_CACHED_SIZE else _fill_table.__wrapped__
-    return fill(tuple(map(int, servers)), tuple(float(weight[server]) for server in servers), int(params[0]), key)
-
-
-@lru_cache(CACHED_TABLES)
-def _fill_table(servers, weights, size, key):
-    """Filling a table takes longer than a short run. All balancers of a run, and runs with the same seed, often need the same."""
-    table = np.array(maglev(servers, weights, size, key), np.int32)
-    table.flags.writeable = False
-    return table
+    """The plan of the table."""
+    return plan_maglev(servers, np.asarray(weight)[np.asarray(servers, np.intp)].tolist(), int(params[0]), key)
 
 
 @strategy(
@@ -60,4 +48,6 @@ def _fill_table(servers, weights, size, key):
     params=lambda config: (config.table_size,),
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
-    return table[hashed(key, source) % int(params[0])]
+    if table[0] < 0:
+        fill_maglev(table)
+    return table[1 + hashed(key, source) % table[0]]
