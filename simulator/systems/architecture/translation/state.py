@@ -62,11 +62,11 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     caches, cache_entries = cache_arrays(config, seed, keys)
     state = State(
         cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
-        tasks=free_rows(Task, 0, INITIAL_TASKS),
+        tasks=free_rows(Task, INITIAL_TASKS),
         heap=new_table(Event, 4 * INITIAL_TASKS + sum(_closed_users(client) for client in config.clients)),
         wheel=np.zeros(WHEEL_SLOTS, np.int64),
         timeouts=new_table(Timeout, 2 * INITIAL_TASKS),
-        path_entries=free_rows(PathEntry, 0, INITIAL_ENTRIES),
+        path_entries=free_rows(PathEntry, INITIAL_ENTRIES),
         path_sums=np.zeros(len(components) * TIME_USES, np.int64),
         ops=table_of(Op, program.ops),
         demands=np.array(program.demands),
