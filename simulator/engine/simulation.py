@@ -14,7 +14,7 @@ SMALL_WINDOW_EVENTS = 20_000
 URGENT_SEGMENTS = 2
 """The first Segments are never held back for a batch, because a viewer waits for them."""
 
-BatchedTables = Callable[[bool], list[dict]]
+BatchedTables = Callable[[bool], Iterable[dict]]
 """A Simulation's optional `batched_tables(may_hold)`. It ends a window like `tables`, and returns the tables of all windows that it has
 held back, including this one. With `may_hold` it can return none, to evaluate several windows together."""
 

@@ -1,6 +1,6 @@
 """A running architecture: implements engine.simulation.Simulation on top of the kernel."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from heapq import heappop, heappush
 from itertools import count
@@ -270,7 +270,7 @@ class Architecture:
             return {}
         return self.recording.tables(self.trace.take(), wanted)
 
-    def batched_tables(self, may_hold: bool) -> list[dict[str, object]]:
+    def batched_tables(self, may_hold: bool) -> Iterable[dict[str, object]]:
         """See engine.simulation.BatchedTables."""
         if not self.keep or self.interpreted:
             return [self.tables()]

@@ -39,17 +39,18 @@ def log_call(s: View, c: Cells, task: Task) -> None:
 
 @inline
 def sample_call(s: View, c: Cells, task: Task) -> None:
-    """Write a call's row if its request is among those that ../tracing/call_sampler.py still keeps, and else only count it."""
+    """Count a call's messages, and write its row if its request is among those that ../tracing/call_sampler.py still keeps."""
     index = task.request if len(s.clients) == 1 else task.request // len(s.clients)
-    messages = messages_in_window(c, task) if task.link >= 0 else -1
+    messages = 0
+    if task.link >= 0:
+        messages = messages_in_window(c, task)
+        c.logged_messages += messages
+        c.last_index = max(c.last_index, index)
     if index & (c.stride - 1) == 0:
         write_row(s, c.logged_rows, task)
         s.log_extract[ExtractColumn.INDEX_AT_CLIENT, c.logged_rows] = index
         s.log_extract[ExtractColumn.MESSAGES, c.logged_rows] = messages
         c.logged_rows += 1
-    elif messages >= 0:
-        c.skipped_messages += messages
-        c.last_skipped_index = max(c.last_skipped_index, index)
 
 
 @inline

@@ -89,7 +89,7 @@ class ExtractColumn(KernelEnum):
     """What the sampler needs of each row of the call log. Each is contiguous in `log_extract`."""
 
     INDEX_AT_CLIENT = 0  # of its request among those of its client
-    MESSAGES = 1  # how many of the call's two messages belong to the current segment; -1: it came over no link
+    MESSAGES = 1  # how many of the call's two messages belong to the current segment
 
 
 class State(NamedTuple):

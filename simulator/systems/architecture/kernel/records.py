@@ -43,8 +43,8 @@ class Cells(Record):
     logged_latencies: int = 0  # for `latency_keys`,
     logged_requests: int = 0  # and for `request_latencies`
     stride: int = 1  # a power of two: only every such request of each client gets rows of `call_log`
-    skipped_messages: int = 0  # ExtractColumn.MESSAGES of the logged calls without a row, together
-    last_skipped_index: int = 0  # their highest ExtractColumn.INDEX_AT_CLIENT
+    logged_messages: int = 0  # ExtractColumn.MESSAGES of the logged calls together, with or without a row
+    last_index: int = 0  # the highest ExtractColumn.INDEX_AT_CLIENT of those that went over a link
     window_start: int = 0  # of the segment that they belong to
     violations: int = 0  # rows of `violations` that have not been collected
     collect_every: int = 0  # if set, `loop.run` pauses at the first multiple of this time after a violation

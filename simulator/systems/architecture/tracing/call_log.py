@@ -8,25 +8,25 @@ from numpy.typing import NDArray
 from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.kernel.layout import State
 
-_COUNTERS = ("logged_calls", "logged_rows", "logged_latencies", "logged_requests", "skipped_messages", "last_skipped_index")
+_COUNTERS = ("logged_calls", "logged_rows", "logged_latencies", "logged_requests", "logged_messages", "last_index")
 
 
 class Log(NamedTuple):
-    """The used parts of the arrays of the State, which the kernel will overwrite, and the two counters of calls without a row."""
+    """The used parts of the arrays of the State, which the kernel will overwrite, and `logged_messages` and `last_index` of its Cells."""
 
     checksums: NDArray[np.uint64]
     rows: Ints
     extract: Ints
     latency_keys: Ints
     request_latencies: Ints
-    skipped_messages: int
-    last_skipped_index: int
+    messages: int
+    last_index: int
 
 
 def take_log(state: State) -> Log:
     """Empty the kernel's log."""
     cells = state.cells
-    calls, rows, latencies, requests, skipped_messages, last_skipped_index = (cells[name].item() for name in _COUNTERS)
+    calls, rows, latencies, requests, messages, last_index = (cells[name].item() for name in _COUNTERS)
     for name in _COUNTERS:
         cells[name] = 0
     return Log(
@@ -35,8 +35,8 @@ def take_log(state: State) -> Log:
         state.log_extract[:, :rows],
         state.latency_keys[:latencies],
         state.request_latencies[:requests],
-        skipped_messages,
-        last_skipped_index,
+        messages,
+        last_index,
     )
 
 

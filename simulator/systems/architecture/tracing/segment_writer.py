@@ -1,6 +1,6 @@
 """Builds the segments of a trace for the viewer: the messages and requests of each window, and periodic samples of the instances."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 from typing import NamedTuple
 
@@ -58,21 +58,12 @@ _OPEN, _OK = Outcome.OPEN.value, Outcome.OK.value
 TRACE_TABLES = ("health", "network", "notes", "actions", "breaches", "reached", "joined")
 
 
-class SampledMessages(NamedTuple):
-    """The messages that a segment keeps."""
-
-    columns: Columns
-    bodies: list[list[int | str]]
-    stride: int  # every `stride`th request of each client is kept
-    seen: int  # messages before sampling
-
-
 class _Window(NamedTuple):
     """A window that has ended, and whose samples have yet to be evaluated."""
 
     samples: slice  # of the batch
-    messages: SampledMessages
-    operations: list[dict[str, object]]
+    from_ns: int
+    sampler: CallSampler
     trace_rows: Mapping[str, object]
 
 
@@ -117,7 +108,7 @@ class SegmentWriter:
         if not len(log.checksums):
             return
         trace.block("calls", log.rows, len(log.checksums), log.checksums)
-        self._sampler.count_skipped(log.skipped_messages, log.last_skipped_index)
+        self._sampler.count(log.messages, log.last_index)
         self._sampler.add(log.rows, log.extract[ExtractColumn.INDEX_AT_CLIENT], log.extract[ExtractColumn.MESSAGES], self.at_most)
         state.cells["stride"] = 1 if trace.needs_rows("calls") else self._sampler.stride
         self._latency_keys.add(log.latency_keys)
@@ -218,7 +209,7 @@ class SegmentWriter:
     def tables(self, trace_rows: Mapping[str, object], wanted: bool) -> dict[str, object]:
         """End the current window, and return its tables if they are wanted."""
         self.end_window(trace_rows, wanted)
-        batch = self.take_batch() if wanted or self.is_batch_full else []
+        batch = list(self.take_batch()) if wanted or self.is_batch_full else []
         return batch[-1] if wanted else {}
 
     def end_window(self, trace_rows: Mapping[str, object], wanted: bool) -> None:
@@ -231,8 +222,7 @@ class SegmentWriter:
         self._window_ends.append(len(self._message_counts) - 1)
         if wanted:
             self._add_open_calls(sampler, from_ns)
-            calls, samples = sampler.calls(), slice(*self._window_ends[-2:])
-            self._wanted.append(_Window(samples, self._messages(calls, sampler, from_ns), self._operations(calls), trace_rows))
+            self._wanted.append(_Window(slice(*self._window_ends[-2:]), from_ns, sampler, trace_rows))
 
     @property
     def is_batch_full(self) -> bool:
@@ -240,8 +230,11 @@ class SegmentWriter:
         is_large = self._batch_calls >= BATCH_CALLS or self._buffer.copies.size_bytes >= BATCH_BYTES
         return is_large or len(self._window_ends) > BATCH_WINDOWS
 
-    def take_batch(self) -> list[dict[str, object]]:
-        """The tables of the wanted windows that have ended since the last call."""
+    def take_batch(self) -> Iterable[dict[str, object]]:
+        """The tables of the wanted windows that have ended since the last call. Each is built when it is asked for.
+
+        The lists of a whole batch would set off the garbage collector.
+        """
         windows, messages = self._wanted, self._message_counts
         self._wanted, self._message_counts, self._window_ends = [], messages[-1:], [0]
         self._batch_calls = 0
@@ -255,24 +248,25 @@ class SegmentWriter:
         totals = count_columns(samples, messages) | latencies | gauge_columns(samples, self.recent)
         levels = level_columns(self._run, samples, self._client_nodes) | recent
         levels["utilisation"] = levels["utilisation"].reshape(-1, len(self._run.config.parts))
-        return [self._tables(window, own, totals, levels) for window, own in zip(windows, figures, strict=True)]
+        return (self._tables(window, own, totals, levels) for window, own in zip(windows, figures, strict=True))
 
     def _tables(self, window: _Window, figures: FigureTables, totals: Columns, levels: Columns) -> dict[str, object]:
-        messages = window.messages
+        sampler, calls = window.sampler, window.sampler.calls()
+        messages, bodies = self._messages(calls, window.from_ns)
         return {
-            "messages": messages.columns,
-            "bodies": messages.bodies,
+            "messages": messages,
+            "bodies": bodies,
             "timers": {name: np.zeros(0, dtype) for name, dtype in TIMER_COLUMNS},
             "samples": flattened(totals, window.samples) | figures.timeline,
             "levels": flattened(levels, window.samples),
             "figures": figures.figures,
             "failures": figures.failures,
-            "operations": window.operations,
+            "operations": self._operations(calls),
             "changes": [],
             "disk": [],
             "writes": [],
             "meta": {
-                "messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride},
+                "messages": {"seen": sampler.seen, "kept": len(bodies), "stride": sampler.stride},
                 "figures": self._figures.meta(),
             },
             **{name: window.trace_rows.get(name, []) for name in TRACE_TABLES},
@@ -280,18 +274,20 @@ class SegmentWriter:
 
     def _add_open_calls(self, sampler: CallSampler, from_ns: int) -> None:
         calls = self.open_calls()
-        messages = is_in_window(calls, from_ns).sum(axis=0)
+        is_sent = calls[:, LogColumn.LINK] >= 0
+        messages = is_in_window(calls, from_ns).sum(axis=0) * is_sent
         indexes = calls[:, LogColumn.REQUEST] // max(1, len(self._client_nodes))
-        sampler.add(calls, indexes, np.where(calls[:, LogColumn.LINK] >= 0, messages, -1), self.at_most)
+        sampler.count(int(messages.sum()), int(indexes[is_sent].max(initial=0)))
+        sampler.add(calls, indexes, messages, self.at_most)
 
-    def _messages(self, calls: Ints, sampler: CallSampler, from_ns: int) -> SampledMessages:
-        """The messages in the window of the calls that a sampler has kept."""
+    def _messages(self, calls: Ints, from_ns: int) -> tuple[Columns, list[list[int | str]]]:
+        """The messages of these calls in the window, and their bodies."""
         messages = messages_of(calls, from_ns)
         dtypes = {"id": "f8", "sent_ns": "f8", "arrive_ns": "f8", "cause": "f8", "src": "u2", "dst": "u2", "kind": "u2", "fate": "u1"}
         columns: Columns = {name: getattr(messages, name).astype(dtype) for name, dtype in dtypes.items()}
         details = self._detail_names[messages.detail + len(OUTCOME_NAMES) * (messages.kind == CALL)]
         bodies = np.column_stack([messages.request, details, messages.attempt + 1]).tolist()
-        return SampledMessages(columns | {"hue": np.full(len(bodies), -1, "i4")}, bodies, sampler.stride, sampler.seen)
+        return columns | {"hue": np.full(len(bodies), -1, "i4")}, bodies
 
     def _operations(self, calls: Ints) -> list[dict[str, object]]:
         """The first of the sampled requests, in the format of engine.telling.Operation."""
