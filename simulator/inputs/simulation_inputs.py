@@ -123,7 +123,8 @@ def _import_pools(options: Options, base: Inputs | None, log: logs.Recording | l
     if setup.survey is None:
         return inputs
     rest = Pools(requests=[pool.requests for pool in pools] if first.requests else [], skipped=setup.survey.list_skipped())
-    return _join([inputs, *(_combine_pool(replace(options, today=None), None, pool.log, pool.setup) for pool in others)], rest)
+    further = [_combine_pool(replace(options, today=None), None, pool.log, pool.setup, has_lanes=False) for pool in others]
+    return _join([inputs, *further], rest)
 
 
 def _join(pools: Sequence[Inputs], rest: Pools) -> Inputs:
@@ -132,7 +133,10 @@ def _join(pools: Sequence[Inputs], rest: Pools) -> Inputs:
     return replace(pools[0], document=parse(dict(join_pools(documents, rest.requests, rest.skipped))), recordings=recordings)
 
 
-def _combine_pool(options: Options, base: Inputs | None, log: logs.Recording | None, setup: proxies.ProxySetup | None) -> Inputs:
+def _combine_pool(
+    options: Options, base: Inputs | None, log: logs.Recording | None, setup: proxies.ProxySetup | None, has_lanes: bool = True
+) -> Inputs:
+    """has_lanes: only the first pool keeps its suggested comparison, and checking that takes a third of an import."""
     document = base.document if base else None
     if log and document is None:
         from simulator.importers.logs import replay
@@ -150,7 +154,8 @@ def _combine_pool(options: Options, base: Inputs | None, log: logs.Recording | N
             document = overridden(document, [pair for pair in options.pairs if re.match(r"(?:config\.)?sources[.=]", pair)])
         replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
         replayed = [check_routes(stored, document.proxy, setup) for stored in replayed] if document and not log else replayed
-        document = parse(dict(apply(setup, document.document() if document else None, next(iter(replayed), None))))
+        applied = dict(apply(setup, document.document() if document else None, next(iter(replayed), None)))
+        document = parse(applied if has_lanes else bare(applied))
     if document is None:
         raise InputError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
     document = with_stated_traffic(document, options.rate, options.service_time, None if log else options.workers)

@@ -1,8 +1,8 @@
 """What the scenario of a proxy's busiest pool keeps of the rest of the configuration."""
 
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
-from pydantic import Field, JsonValue
+from pydantic import Field
 
 from simulator.scenarios.content import Part
 from simulator.scenarios.proxy_origin import Word
@@ -25,6 +25,7 @@ class Pools(Part):
     requests: the logged requests of this pool and then of the others. Empty without a log.
     """
 
-    others: list[dict[str, JsonValue]] = Field(default_factory=list, max_length=MAX_POOLS - 1)
+    # With JsonValue, pydantic would call Python for each value whenever the document is read or written.
+    others: list[dict[str, Any]] = Field(default_factory=list, max_length=MAX_POOLS - 1)
     requests: list[Annotated[int, Field(ge=0)]] = Field(default_factory=list, max_length=MAX_POOLS)
     skipped: list[Skipped] = Field(default_factory=list, max_length=MAX_POOLS)
