@@ -87,9 +87,8 @@ def _share(study: AnyStudy, jobs: int) -> Iterator[Path]:
     with TemporaryDirectory(prefix="distviz-") as folder:
         path = Path(folder, "study.pickle")
         if jobs > 1:
-            recordings = {key: replace(recording) for key, recording in study.inputs.items()}  # without the replays that they keep
             with path.open("wb") as file:
-                pickle.dump((type(study), study.document.document(), study.plan, recordings), file)
+                pickle.dump((type(study), study.document.document(), study.plan, dict(study.inputs)), file)
         _shared[path] = study
         try:
             yield path

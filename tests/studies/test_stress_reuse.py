@@ -1,5 +1,6 @@
 """What the runs of a stress test have in common is made once, is bounded, and changes no result."""
 
+import pickle
 from dataclasses import replace
 
 import numpy as np
@@ -10,6 +11,9 @@ from simulator.parts.jit.address_table import addresses, update_addresses
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings import recording, resampling
+from simulator.studies.fix.balancer.candidates import Candidates
+from simulator.studies.fix.study import FixStudy
+from simulator.studies.fix.tasks import Task
 from simulator.studies.stress.balancer.cell_documents import read_cell
 from simulator.studies.stress.balancer.plan import build_scenario
 from simulator.studies.stress.study import StressStudy
@@ -17,7 +21,7 @@ from simulator.studies.stress.tasks import SETUP
 from simulator.systems.load_balancer.kernel.compiled_kernel import KERNEL
 from simulator.systems.load_balancer.kernel.initial_state import with_larger_pool
 from simulator.systems.load_balancer.recorded_traffic import read_traffic
-from tests.studies.computing import compute_all, plan_study
+from tests.studies.computing import compute_all, perform, plan_study
 from tests.studies.stress_tables import plan_details, pool
 
 REPLAY = {"part": "all", "resampled": True, "growth": 1.0, "repeated": True}
@@ -68,6 +72,12 @@ def test_recording_keeps_only_its_latest_replays(log):
     assert len(log.replays) == resampling.KEPT_REPLAYS
 
 
+def test_pickled_recording_leaves_out_its_replays(log):
+    before = pickle.dumps(log)
+    resampling.taken(log, REPLAY, 1, 7200 * S)
+    assert pickle.dumps(log) == before and pickle.loads(before).digest == log.digest
+
+
 def test_recording_is_converted_again_only_for_another_workload_or_if_it_is_large(log, monkeypatch):
     def read(**arrivals):
         return read_traffic(replaying(log, **arrivals).options, {log.key: log}).requests
@@ -110,3 +120,18 @@ def test_updated_address_table_equals_a_new_one():
     state = with_larger_pool(before._replace(cells=before.cells.copy(), recorded=np.zeros((3, 5), np.int64)))
     table = addresses(before, (7, 8))
     assert update_addresses(table, before, state).tolist() == addresses(state, (7, 8)).tolist() != table.tolist()
+
+
+def test_search_derives_a_candidate_once_and_not_for_another_scenario(monkeypatch):
+    applied, apply = [], Candidates.apply
+    monkeypatch.setattr(Candidates, "apply", lambda candidates, candidate: applied.append(candidate) or apply(candidates, candidate))
+    counted = []
+    for rate in (21, 43):
+        study = plan_study(FixStudy, pool(rate, servers=4), {"tests": [{"key": "none"}, {"key": "crash"}], "seeds": 2})
+        setup = perform(study, study.setup_task)
+        applied.clear()
+        for test in (0, 1):
+            (measured,) = perform(study, Task("confirm", tests=(test,)), setup)
+        assert applied == [()]
+        counted.append(sum(measured["counted"]) / study.plan["details"]["fault_s"]["confirm"])
+    assert counted[1] == pytest.approx(2 * counted[0], rel=0.1)

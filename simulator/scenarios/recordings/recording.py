@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from functools import cached_property
 from hashlib import sha256
 from io import BytesIO
@@ -114,6 +114,10 @@ class Recording:
             values = getattr(self, name)
             if values is not None:
                 values.setflags(write=False)
+
+    def __getstate__(self) -> dict[str, Any]:
+        """A pickle or a copy leaves out what has been derived, which may be far larger."""
+        return {own.name: getattr(self, own.name) for own in fields(self)}
 
     @cached_property
     def digest(self) -> str:
