@@ -14,8 +14,7 @@ from simulator.parts.load import laws
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.estimates.call_graph import CallGraph
 from simulator.systems.architecture.estimates.flow import Flow
-from simulator.systems.architecture.kernel.enums import TIME_USES
-from simulator.systems.architecture.kernel.feature_records import Bucket, CacheEntry, Function, SideEffect
+from simulator.systems.architecture.kernel.feature_records import Bucket, CacheEntry, Function, PathEntry, SideEffect
 from simulator.systems.architecture.kernel.layout import HISTOGRAM_MINUTES, TRACKED_REQUESTS, LogColumn
 from simulator.systems.architecture.kernel.records import Event, Task
 from simulator.systems.architecture.options.diagram import Clients, instance_count
@@ -46,7 +45,7 @@ def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Ite
     """Tasks that one request starts at once, and the arrays of state.py that can be large."""
     graph = CallGraph(config, duration_ns / S)
     requests = expected_requests(config, graph, duration_ns, inputs)
-    task_bytes = Task.dtype.itemsize + 8 * (len(config.parts) * TIME_USES + len(LogColumn)) + 2 * Event.dtype.itemsize
+    task_bytes = Task.dtype.itemsize + 8 * len(LogColumn) + 2 * Event.dtype.itemsize + 4 * PathEntry.dtype.itemsize
     clients = {index: part for index, part in enumerate(config.parts) if part.kind == "clients"}
     for index, part in clients.items():
         if part.arrivals.law == "closed" and not _cycle_ns(config, graph, part) and _all_times_known(config):
