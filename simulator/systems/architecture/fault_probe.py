@@ -99,7 +99,7 @@ class FaultProbe(Probe):
         backlog = current_backlog(run.state)
         run.evidence.observe(run.now_ns, run.state, backlog)
         requests = Requests(run)
-        self.timely.append(requests.latencies().within(objective.below_ms * MS) if objective.below_ms else requests.ok)
+        self.timely.append(requests.count_within(objective.below_ms * MS) if objective.below_ms else requests.ok)
         self.queued.append(int(backlog.length.sum()))
 
     def _read_counters(self) -> tuple[Snapshot, int, int, int]:

@@ -117,15 +117,24 @@ class Requests:
 
     def latencies(self) -> Tail:
         """The latency histogram of the successful requests."""
-        state, types = self._run.state, self._run.state.request_types
-        type_ids = np.flatnonzero(self.is_measured & (types["latency_max"] > 0))
-        if not len(type_ids):
+        if not self.ok:
             return Tail(NOTHING)
-        shortest, longest = int(types["latency_min"][type_ids].min()), int(types["latency_max"][type_ids].max())
-        used = slice(bucket_of(shortest), bucket_of(longest) + 1)  # about a tenth of all buckets
+        shortest = int(self._run.state.request_types["latency_min"][self.is_measured].min())
+        return self._read_histogram(shortest, self.longest_latency_ns())
+
+    def count_within(self, ns: float) -> int:
+        """`latencies().within(ns)`, from only the buckets that reach beyond the limit."""
+        longest = self.longest_latency_ns()
+        if longest <= ns:
+            return self.ok
+        slow = self._read_histogram(int(ns), longest)
+        return self.ok - slow.count + slow.within(ns)
+
+    def _read_histogram(self, shortest: int, longest: int) -> Tail:
+        """The buckets from that of one latency to that of the other, which are a small part of all."""
+        used = slice(bucket_of(shortest), bucket_of(longest) + 1)
         cells = np.zeros((used.stop, 2), np.int64)
-        for type_id in np.flatnonzero(self.is_measured).tolist():
-            cells[used] += state.histogram[type_id, used]
+        cells[used] = self._run.state.histogram[self.is_measured, used].sum(axis=0)
         return counted(cells, shortest, longest)
 
     def open_longer_than(self, ns: int) -> int:
