@@ -44,6 +44,7 @@ class Admission(NamedTuple):
     parse_estimate: the estimate of an earlier release, where `estimate` has grown since. Stored documents are parsed again, so `parse`
               refuses only what both find too large. None: the same as `estimate`.
     costs:    costs(config, duration_ns, inputs) -> Costs (engine/cost.py): memory and time that a run needs at least.
+    overload: overload(config, duration_ns, inputs) -> the offered load over the capacity, at least. 0: unknown.
     node_count: node_count(config) -> about how many nodes there are, where that may be too many to list; None: there are few.
     """
 
@@ -51,6 +52,7 @@ class Admission(NamedTuple):
     parse_estimate: Callable | None = None
     costs: Callable | None = None
     node_count: Callable | None = None
+    overload: Callable = lambda _config, _duration_ns, _inputs: 0.0
 
     def too_many_nodes(self, config) -> bool:
         """Whether `config` has more nodes than can be simulated."""

@@ -16,6 +16,7 @@ from simulator.reports.comparison import comparison_report
 from simulator.reports.model import Report
 from simulator.reports.sentences import by_lanes
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.local_limits import check_run
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
@@ -130,6 +131,9 @@ def compare(
     suggested = variable(load_scenario(scenario))
     base = load_scenario(suggested, options, seed=seed, actions=actions, objective=objective)
     variants = {label: _lane(base, label, changes) for label, changes in _lanes(suggested, lanes).items()}
+    with user_errors():  # before the first lane has been simulated
+        for variant in variants.values():
+            check_run(variant.document, variant.journal, variant.inputs.replayed)
     total_ns = sum(variant.document.duration_ns for variant in variants.values())
     runs: dict[str, Run] = {}
 

@@ -14,6 +14,7 @@ from simulator.python_api.job import Job
 from simulator.python_api.pool import Pool
 from simulator.scenarios.document import parse
 from simulator.scenarios.kernels import compile_on_demand
+from simulator.scenarios.local_limits import check_loads
 from simulator.studies.registry import AnyStudy
 from simulator.studies.study import PlanT, ResultsT, Stage, TaskResult, TaskT, VerdictT
 
@@ -32,8 +33,9 @@ class _Batch(NamedTuple, Generic[TaskT]):
 
 
 def run_locally(job: Job[PlanT, TaskT, ResultsT, VerdictT], jobs: int | None, at_once: bool) -> None:
-    """Run all stages in one pool."""
+    """Run all stages in one pool. Raises TooMuchWork before the first."""
     study = job.study
+    check_loads(study.list_loads(), study.inputs)
     with Pool(jobs, at_once) as pool, _share(study, pool.jobs) as path, compile_on_demand():
         study.workers = pool.jobs
         runs = study.estimate_kernel_runs() / pool.jobs

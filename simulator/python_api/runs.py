@@ -24,6 +24,7 @@ from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, run_report
 from simulator.scenarios import play
 from simulator.scenarios.kernels import compile_on_demand
+from simulator.scenarios.local_limits import check_run
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
@@ -241,6 +242,7 @@ def simulate(
     loaded = load_scenario(scenario, options, seed=seed, actions=actions, objective=objective)
     inputs = loaded.inputs
     with user_errors(), compile_on_demand():
+        check_run(loaded.document, loaded.journal, inputs.replayed)
         playing = _prepare(loaded)
         summary = play.finish(playing, progress and (lambda: progress(playing.now_ns, loaded.document.duration_ns)))
         summary |= log_summary(inputs)

@@ -2,10 +2,14 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Mistake, Phrase, TooMuchWork
+
+if TYPE_CHECKING:
+    from simulator.scenarios.document import ScenarioDocument
 
 MAX_REQUESTS = 1_000_000_000
 MAX_EVENTS = 100_000_000
@@ -17,15 +21,35 @@ SENTENCES = {
 }
 
 
+class Load(NamedTuple):
+    """Runs of one scenario. requests: of them all; events, where a protocol runs. factor: multiplies the load of its config."""
+
+    document: "ScenarioDocument"
+    requests: float
+    factor: float = 1.0
+
+
+def find_load(document: "ScenarioDocument", inputs: Mapping[str, object], runs: float = 1, journal: Iterable[Action] = ()) -> Load:
+    """That of so many runs of `document` as it is."""
+    actions = [*document.deeds(), *journal]
+    factor = mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
+    return Load(document, runs * expected_work(document, actions, inputs), factor)
+
+
+def find_hard_limit(document: "ScenarioDocument") -> int:
+    """The most requests or events of one run."""
+    return MAX_EVENTS if document.facts.kernel == "actors" else MAX_REQUESTS
+
+
 def check_size(document, actions: Iterable[Action], inputs: Mapping) -> None:
     """Mistake, status 413, where more than MAX_REQUESTS (MAX_EVENTS) are expected. What an earlier release accepted passes."""
     kernel, actions = document.facts.kernel, list(actions)
-    most = MAX_EVENTS if kernel == "actors" else MAX_REQUESTS
+    most = find_hard_limit(document)
     if document.facts.admission.parse_estimate and _work(document.facts.admission.parse_estimate, document, actions, inputs) <= most:
         return
     expected = expected_work(document, actions, inputs)
     if expected > most:
-        raise Mistake("duration_s", Phrase(SENTENCES[kernel], count=round(expected), most=most), status=413)
+        raise TooMuchWork("duration_s", Phrase(SENTENCES[kernel], count=round(expected), most=most))
 
 
 def expected_work(document, actions: Iterable[Action], inputs: Mapping) -> float:

@@ -13,7 +13,7 @@ the tasks of a stage in any order and in any process, and add them in any portio
 
 import json
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, ClassVar, Generic, NamedTuple, TypeVar, cast
 
 from pydantic import JsonValue
@@ -21,7 +21,7 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.size import expected_work
+from simulator.scenarios.size import Load, expected_work, find_load
 
 if TYPE_CHECKING:  # it needs NumPy, which a protocol's hunt does without
     from simulator.scenarios.recordings.recording import Recording
@@ -155,6 +155,10 @@ class Study(ABC, Generic[PlanT, TaskT, ResultsT, VerdictT]):
         """By default, each task of the first stage runs the scenario once, and there is no other stage."""
         runs = len(self.list_tasks(self.start()).tasks)
         return Cost(runs, runs * expected_work(self.document, self.document.deeds(), self.inputs))
+
+    def list_loads(self) -> Iterable[Load]:
+        """The scenarios that it runs, each with the work of all its runs. By default, its own as it is."""
+        return [find_load(self.document, self.inputs)._replace(requests=self.estimate().requests)]
 
     def estimate_kernel_runs(self) -> float:
         """The runs that one compiled kernel can expect. They decide whether a faster backend is worth loading."""

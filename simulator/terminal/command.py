@@ -9,6 +9,7 @@ from contextlib import AbstractContextManager, nullcontext
 from typing import TextIO
 
 from simulator.inputs.errors import InputError
+from simulator.scenarios.mistake import TooMuchWork
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.errors import reported_errors, with_flag
 from simulator.terminal.parser import EpilogFormatter, add_standard_options, parser_class
@@ -19,8 +20,9 @@ from simulator.terminal.screen import Output, Screen, wants_no_color
 EXIT_CODES = """exit codes:
   0    finished, whatever the result
   1    invalid input, or an error
-  2    invalid command line
+  2    invalid command line, or too much work
   130  interrupted"""
+TOO_MUCH_WORK = 2
 _ALL_KEYS = re.compile(r"(?P<sentence>(?P<name>.*) is neither a file nor the key of a built-in scenario\.) The keys are: (?P<keys>.*)\.")
 
 
@@ -105,7 +107,7 @@ class TerminalCommand:
             message, screen = self._name_command(_with_fix(str(error))), Screen.of(errors)
             if screen.is_terminal:
                 message = "\n".join(map(screen.safe, self._shortened(message).split("\n")))
-            returncode = max(self.error_code, error.returncode if isinstance(error, CommandError) else 1)
+            returncode = max(self.error_code, _choose_code(error))
             raise CommandError(message, returncode=returncode).with_traceback(error.__traceback__) from None
 
     def start(self) -> Progress:
@@ -156,6 +158,16 @@ class TerminalCommand:
             return message
         hint = did_you_mean(found["name"], found["keys"].split(", "), partial=True)
         return "\n".join(filter(None, [found["sentence"], hint, f"To see all keys: {command_line(['list', *self.flags('systems')])}"]))
+
+
+def _choose_code(error: InputError) -> int:
+    """Too much work has a code of its own, whichever layers have reworded the error."""
+    cause: BaseException | None = error
+    while cause is not None:
+        if isinstance(cause, TooMuchWork | MemoryError):
+            return TOO_MUCH_WORK
+        cause = cause.__context__
+    return error.returncode if isinstance(error, CommandError) else 1
 
 
 def _with_fix(message: str) -> str:

@@ -79,6 +79,8 @@ def _sentence(error: Exception, reword: Callable[[str], str]) -> str | None:
         return str(folder.custom_error_message(error) or error)
     if isinstance(error, BackendError):
         return str(error)
+    if isinstance(error, MemoryError):
+        return "This needs more memory than is available. Reduce the load or the size of the input."
     if isinstance(error, OSError):
         return f"{error.filename}: {error.strerror}." if error.filename else str(error)
     return None

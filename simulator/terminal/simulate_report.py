@@ -33,7 +33,9 @@ def run(inputs: "Inputs", progress: Progress) -> Finished:
     from simulator.reports.result import Result
     from simulator.reports.run import corrected_sentences, run_report
     from simulator.scenarios import play
+    from simulator.scenarios.local_limits import check_run
 
+    check_run(inputs.document, inputs.journal, inputs.replayed)
     playing = play.prepare(inputs.document, inputs.seed, inputs.journal, inputs.replayed)
     update = progress.step("Simulating")
     summary = play.finish(playing, (lambda: update(playing.now_ns, playing.plan.duration_ns)) if update else None)

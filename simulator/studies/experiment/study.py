@@ -1,6 +1,6 @@
 """An experiment as a study: a grid or a sizing."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import cached_property
 from math import prod
 from typing import cast
@@ -12,7 +12,9 @@ from simulator.judges.tail import Tail, together, unpacked
 from simulator.scenarios import replication
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.size import Load, find_load
 from simulator.studies.experiment import plan as planning
+from simulator.studies.experiment.axes import cells
 from simulator.studies.experiment.cell import added
 from simulator.studies.experiment.data import CellData, LocalCell, LocalExperiment, Record
 from simulator.studies.experiment.exports.tables import Row, export_cell, read_exported_cell
@@ -50,6 +52,16 @@ class ExperimentStudy(Study[Plan, Slot, Results, LocalExperiment]):
     def estimate(self) -> Cost:
         """For a sizing, an upper bound."""
         return Cost(self._count_runs(), planning.expected_requests(self.document, self.plan, lambda _cell: self.inputs))
+
+    def list_loads(self) -> Iterable[Load]:
+        """One for each cell. A sizing counts with the size that suits its load best, because its search soon leaves the others."""
+        sizing, runs = self.plan["sizing"], planning.replications_a_cell(self.plan)
+        for number, at in enumerate(cells(self.plan["axes"])):
+            if sizing:
+                document = planning.cell_document(self.document, self.plan, at, sizing["low" if sizing.get("largest") else "high"])
+            else:
+                document = self._build_document(LocalCell(number, list(at), None))
+            yield find_load(document, self.inputs, runs)
 
     def estimate_kernel_runs(self) -> float:
         """All of them."""

@@ -1,6 +1,6 @@
 """The search for a fix as a study, whatever its subject."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from pkgutil import resolve_name
@@ -15,6 +15,7 @@ from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import has_several_pools
+from simulator.scenarios.size import Load
 from simulator.studies.fix.exports.lanes import compare_runs
 from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request
@@ -79,6 +80,10 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
     def estimate(self) -> Cost:
         """As planned."""
         return Cost(self.plan["runs"], self.plan["requests"])
+
+    def list_loads(self) -> Iterable[Load]:
+        """With the load factor of its request."""
+        return [Load(self.document, self.plan["requests"], cast(float, self.plan["request"].get("load", 1)))]
 
     def estimate_kernel_runs(self) -> float:
         """Candidates differ in their strategies and rules, so no kernel gets all runs."""

@@ -1,6 +1,6 @@
 """A hunt as a study."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from math import inf
 from typing import cast
 
@@ -9,12 +9,16 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.size import Load
 from simulator.studies.hunt import search, tasks
 from simulator.studies.hunt.plan import Plan, plan_hunt
 from simulator.studies.hunt.request import read_request
 from simulator.studies.hunt.results import HuntJson, Results, Shrinking, Tally
 from simulator.studies.hunt.tasks import ShrinkStep, Task
 from simulator.studies.study import Beat, Inputs, Limits, Performed, Request, Stage, Study, TaskResult, copy_as_json
+
+LEAST_EVENTS = 100
+"""Setting a run up takes as long as this many events. Some systems have no estimate."""
 
 
 class HuntStudy(Study[Plan, Task, Results, HuntJson]):
@@ -31,6 +35,11 @@ class HuntStudy(Study[Plan, Task, Results, HuntJson]):
     def name(cls, plan: Plan) -> Phrase:
         """The same for all."""
         return Phrase(N_("Hunt"))
+
+    def list_loads(self) -> Iterable[Load]:
+        """A hunt that stops at its first violation may have any number of seeds."""
+        seeds = 1 if self.plan["stop_at_first"] else self.plan["seeds"]
+        return [Load(self.document, seeds * max(search.expected_events(self.document), LEAST_EVENTS))]
 
     def estimate_kernel_runs(self) -> float:
         """A protocol has no compiled kernel."""

@@ -1,6 +1,6 @@
 """A what-if question as a study."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import cast
 
 from pydantic import JsonValue
@@ -8,6 +8,7 @@ from pydantic import JsonValue
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.size import Load, find_load
 from simulator.studies.question import plan as planning
 from simulator.studies.question import request as questions
 from simulator.studies.question import tasks
@@ -50,6 +51,10 @@ class QuestionStudy(TaskStudy[Question, Task, QuestionJson]):
     def estimate(self) -> Cost:
         """An upper bound on the requests. The runs are short and differ in their kernels, so they count as one."""
         return Cost(1, MAX_REQUESTS)
+
+    def list_loads(self) -> Iterable[Load]:
+        """One run of the scenario. A question shortens its own runs to keep to its estimate, which fails only for an absurd load."""
+        return [find_load(self.document, self.inputs)]
 
     def list_tasks(self, results: Mapping[Task, TaskResult]) -> Stage[Task]:
         """The progress counts the tasks of the last stage, which does nearly all the work."""

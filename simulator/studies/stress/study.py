@@ -1,6 +1,6 @@
 """The stress test as a study, whatever its subject."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pkgutil import resolve_name
 from typing import Self, cast
 
@@ -10,6 +10,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import has_several_pools
+from simulator.scenarios.size import Load
 from simulator.studies.stress.log_warnings import renew_log_warnings
 from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.request import index_request, read_request
@@ -59,6 +60,10 @@ class StressStudy(TaskStudy[Plan, Task, StressResult]):
     def estimate(self) -> Cost:
         """As planned."""
         return Cost(self.plan["runs"], self.plan["requests"])
+
+    def list_loads(self) -> Iterable[Load]:
+        """With the load factor of its request."""
+        return [Load(self.document, self.plan["requests"], cast(float, self.plan["request"].get("load", 1)))]
 
     def list_tasks(self, results: Results) -> Stage[Task]:
         """The progress counts tasks. Its total grows if their results call for more."""

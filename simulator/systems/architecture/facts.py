@@ -17,7 +17,7 @@ from simulator.systems.architecture.actions import ACTIONS, PERFORMS
 from simulator.systems.architecture.comparison import CLIENT_MEASURES, service_time_ms
 from simulator.systems.architecture.component_targets import COMPONENT_ACTIONS
 from simulator.systems.architecture.config import BUGS, Config
-from simulator.systems.architecture.estimates.costs import costs, expected_events
+from simulator.systems.architecture.estimates.costs import costs, expected_events, overload
 from simulator.systems.architecture.findings import FINDINGS
 from simulator.systems.architecture.invariants import INVARIANTS
 from simulator.systems.architecture.messages import Answer, Call
@@ -87,6 +87,7 @@ ARCHITECTURE = define_system(
     estimate=expected_events,
     parse_estimate=measures.legacy_estimate,
     costs=costs,
+    overload=overload,
     messages=(Call, Answer),
     properties=tuple(INVARIANTS.values()),
     twins=BUGS,

@@ -20,7 +20,7 @@ from simulator.systems.load_balancer.comparison import is_baseline, service_time
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.ignored import ignored_settings
 from simulator.systems.load_balancer.config.presets import PRESETS
-from simulator.systems.load_balancer.costs import costs
+from simulator.systems.load_balancer.costs import costs, overload
 from simulator.systems.load_balancer.findings import FINDINGS
 from simulator.systems.load_balancer.losses import choose_lost_servers
 from simulator.systems.load_balancer.measures import MEASURES
@@ -81,6 +81,7 @@ enlist(define_system(
     presets=PRESETS,
     estimate=estimate,
     costs=costs,
+    overload=overload,
     findings=FINDINGS,
     ignored_settings=ignored_settings,
     replicate=replicate,

@@ -2,16 +2,22 @@
 
 from collections.abc import Iterator
 
+import numpy as np
+from numpy.typing import NDArray
+
 from simulator.engine.cost import Cost
 from simulator.engine.words import N_
 from simulator.parts.costs import lookup_table
-from simulator.parts.load.laws import mean_demand_ns
+from simulator.parts.load.laws import mean_demand_ns, recorded_requests
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests
 from simulator.systems.load_balancer.layout import REQUEST
 
 CAPACITY_MARGIN = 1.5
 """A margin for the variance of service times."""
+
+KEEP_REQUESTS = {"arrivals", "service", "servers", "strategy", "sources", "classes", "attacks", "fan_out", "client_delay", "server_delay"}
+"""The options with which no request is turned away."""
 
 FEWER_BALANCERS = N_("lower {field} or config.balancers.count")
 SHORTER_QUEUES = N_("the queues grow without bound, so lower the rate of {field}, shorten duration_s, add servers, or set queue_limit")
@@ -28,19 +34,33 @@ def costs(config: Config, duration_ns: int, inputs: dict[str, object]) -> Iterat
     if arrivals.law == "closed" and arrivals.think_ms == 0 and all(group.queue_limit is None for group in config.servers):
         yield Cost("arrivals.clients", arrivals.clients * config.fan_out * REQUEST.itemsize, advice=SMALLER_FAN_OUT)
     elif arrivals.law not in ("closed", "recorded") and _queues_everything(config):
-        served = sum(group.count * group.slots * group.speed for group in config.servers) * duration_ns / _demand_ns(config)
+        served = _count_workers(config) * duration_ns / _demand_ns(config)
         backlog = max(0.0, expected_requests(config, duration_ns, inputs) - CAPACITY_MARGIN * served)
         yield Cost("arrivals", backlog * REQUEST.itemsize, advice=SHORTER_QUEUES, of_overload=True)
 
 
-def _demand_ns(config: Config) -> float:
+def overload(config: Config, duration_ns: int, inputs: dict[str, object]) -> float:
+    """The offered load over the servers' full capacity. Closed-loop clients cause none, and a cache may answer nearly all requests."""
+    if config.arrivals.law == "closed" or config.balancers.cache.on:
+        return 0.0
+    work_ns = expected_requests(config, duration_ns, inputs) * _demand_ns(config, recorded_requests(config, inputs))
+    scaled = (config.scaling.maximum or 0) * max(group.slots * group.speed for group in config.servers)
+    return work_ns / (max(_count_workers(config), scaled) * duration_ns)
+
+
+def _count_workers(config: Config) -> float:
+    """Each counts as much as its speed."""
+    return float(sum(group.count * group.slots * group.speed for group in config.servers))
+
+
+def _demand_ns(config: Config, recorded: NDArray[np.int64] = NOTHING_RECORDED) -> float:
     """The lowest mean service time of any request class or attack."""
     factor = min([1.0, *(request_class.demand for request_class in config.classes), *(attack.demand for attack in config.attacks)])
-    return float(mean_demand_ns(config.service, NOTHING_RECORDED) * factor)
+    return float(mean_demand_ns(config.service, recorded) * factor)
 
 
 def _queues_everything(config: Config) -> bool:
     """Whether every request stays in memory until it is served, and the servers never change."""
     changed = {name for name, option in Config.model_fields.items() if getattr(config, name) != option.default}
-    plain_servers = all(group.queue_limit is None and group.slowness.every_s is None for group in config.servers)
-    return plain_servers and changed <= {"arrivals", "service", "servers", "strategy", "sources", "classes", "attacks", "fan_out"}
+    plain_servers = all((group.queue_limit, group.max_connections, group.slowness.every_s) == (None,) * 3 for group in config.servers)
+    return plain_servers and changed <= KEEP_REQUESTS

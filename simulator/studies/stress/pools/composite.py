@@ -1,7 +1,7 @@
 """Computes the studies of several pools as one study, so that any runner spreads them over its cores."""
 
 from abc import abstractmethod
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Protocol, Self, TypeVar, cast
 
@@ -11,6 +11,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase, restored
 from simulator.scenarios.pool_documents import Json, format_key, list_pools, name_pool, read_pool
+from simulator.scenarios.size import Load
 from simulator.studies.stress.pools.plan import REFUSALS, Details, Member
 from simulator.studies.stress.verdict.pools.overview import Overview
 from simulator.studies.study import Beat, Performed, PlanT, Stage, TaskResult, TaskStudy, VerdictT
@@ -49,6 +50,10 @@ class Composite(TaskStudy[PlanT, TaskT, VerdictT]):
     def members(self) -> list[Member]:
         """One for each pool."""
         return cast(Mapping[str, Details], self.plan)["details"]["pools"]
+
+    def list_loads(self) -> Iterable[Load]:
+        """Those of the pools that are computed."""
+        return [load for index in self._computed for load in self.get_study(index).list_loads()]
 
     def list_tasks(self, results: Mapping[TaskT, TaskResult]) -> Stage[TaskT]:
         """The next stages of the pools of one wave. The progress is the sum of all pools' own."""

@@ -41,6 +41,12 @@ def expected_events(config: Config, duration_ns: int, inputs: Mapping[str, objec
     return EVENTS_PER_CALL * flow.calls() + flow.time_slices()
 
 
+def overload(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> float:
+    """The requests of all clients over those that can be answered."""
+    graph = CallGraph(config, duration_ns / S)
+    return Flow(graph, expected_requests(config, graph, duration_ns, inputs), duration_ns / S).overload()
+
+
 def costs(config: Config, duration_ns: int, inputs: Mapping[str, object]) -> Iterator[Cost]:
     """Tasks that one request starts at once, and the arrays of state.py that can be large."""
     graph = CallGraph(config, duration_ns / S)

@@ -30,6 +30,13 @@ class Flow:
         """Requests, calls and deliveries in all."""
         return min(HUGE, sum(self._arrived.values()))
 
+    def overload(self) -> float:
+        """The requests that are sent over those that can be answered; 0 without any."""
+        sent = {key: self._arrived[key] for key in self._sources}
+        closed = {(part.name, "") for part in self._clients if part.arrivals.law == "closed"}
+        answered = sum(count if key in closed else count / self._overload[key] for key, count in sent.items())
+        return sum(sent.values()) / answered if answered else 0.0
+
     def offered_work_s(self) -> dict[str, float]:
         """The time on cores that the calls to each component would take."""
         work_s: dict[str, float] = defaultdict(float)
