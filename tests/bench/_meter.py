@@ -18,9 +18,19 @@ def cpu_s() -> float:
     me = psutil.Process()
     ended = me.cpu_times()
     total = time.process_time() + ended.children_user + ended.children_system
-    for child in me.children(recursive=True):
+    return total + _add_cpu_s(me.children(recursive=True))
+
+
+def family_cpu_s(process: psutil.Process) -> float:
+    """The same for another process."""
+    return _add_cpu_s([process, *process.children(recursive=True)])
+
+
+def _add_cpu_s(processes: list[psutil.Process]) -> float:
+    total = 0.0
+    for process in processes:
         with suppress(psutil.Error):  # it has exited in the meantime
-            total += sum(child.cpu_times()[:4])
+            total += sum(process.cpu_times()[:4])
     return total
 
 

@@ -1,7 +1,10 @@
 """Stress tests from the POST to the verdict, beside the time that SimPy needs for as many requests.
 
-The server is new and has an empty kernel cache. After the first cells it is polled once a second.
-`python -m tests.bench.stress --strategies` instead lists the CPU time of each strategy's row.
+The server is new and has an empty kernel cache. The results come over the WebSocket, as a page gets them.
+`python -m tests.bench.stress OPTION` runs one part:
+  --overhead    the CPU time of the sample in all of the server's processes, over that in one warm process
+  --fairness    how much two huge tests of one visitor slow a small one of another
+  --strategies  the CPU time of each strategy's row
 """
 
 import json
@@ -9,23 +12,35 @@ import sys
 import tempfile
 import time
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
+from statistics import median
 from typing import NamedTuple
 
+import psutil
+
+import distviz
+from simulator.python_api.remote_client import Client
+from simulator.python_api.remote_recordings import upload_recordings
+from simulator.python_api.scenarios import find_recordings, load_scenario, variable
 from simulator.scenarios.document import parse
 from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.stress.study import StressStudy
 from simulator.studies.stress.tasks import SETUP
-from tests.bench._meter import REFERENCE_PER_S, Yardstick, cpu_s
+from tests.bench import _release, _stress_worker
+from tests.bench._meter import REFERENCE_PER_S, Yardstick, family_cpu_s
+from tests.bench._stress_worker import EXAMPLE
 from tests.stack import COMPILE_S, Stack, Visitor, wait_until
 from tests.studies.computing import perform, plan_study
+from tests.study_socket import follow_study
 
 SMALL = {"servers": 10, "rate_per_s": 140, "service_ms": 50}
 LARGE = {"servers": 100, "rate_per_s": 10_000, "service_ms": 7}
+HUGE = {"servers": 1000, "rate_per_s": 14_000, "service_ms": 50}
 DIAGRAM = Path(__file__).with_name("_web_shop.json")
 """The template "Web shop", which only the browser can build."""
-FIRST_POLL_S, POLL_S, LIMIT_S = 0.25, 1.0, 1200
+FIRST_SEEDS = (101, 201, 301, 401)
 
 
 class Case(NamedTuple):
@@ -38,7 +53,7 @@ class Case(NamedTuple):
 
 
 class Measured(NamedTuple):
-    """job: the finished stress test. The CPU time is that of the server and of this client."""
+    """job: the finished stress test. The CPU time is that of all of the server's processes."""
 
     job: dict
     first_s: float
@@ -58,18 +73,43 @@ def list_cases() -> list[Case]:
 
 
 def main() -> None:
-    """Print two lines for each case."""
+    """Print two lines for each case, then the overhead and the fairness."""
     yardstick = Yardstick()
-    with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
-        stack = Stack(Path(folder, "var"), XDG_CACHE_HOME=f"{folder}/kernels", NUMBA_CACHE_DIR=f"{folder}/numba")
-        try:
-            stack.start()
-            wait_until(stack.pool, COMPILE_S, "the worker")
-            visitor = Visitor(stack)
-            for case in list_cases():
-                _print_case(case, _measure(visitor, case), yardstick.speed())
-        finally:
-            stack.stop()
+    with _serve(has_empty_cache=True) as stack:
+        visitor = Visitor(stack)
+        for case in list_cases():
+            _print_case(case, _measure(visitor, case.body), yardstick.speed())
+    measure_overhead()
+    measure_fairness()
+
+
+def measure_overhead() -> None:
+    """The server and the warm process take turns, with the same seeds. The first turn warms both up."""
+    with _serve() as stack, _release.start(_release.CURRENT, _stress_worker.__file__, extra={"DISTVIZ_BACKEND": "wasm"}) as warm:
+        visitor = Visitor(stack)
+        document, turns = _upload_sample(visitor), []
+        for first_seed in FIRST_SEEDS:
+            served = _measure(visitor, {"document": document, "first_seed": first_seed})
+            print("table", first_seed, file=warm.stdin, flush=True)
+            warm_s, _shares = json.loads(warm.stdout.readline())
+            turns.append((served.cpu_s, warm_s, served.elapsed_s))
+    served_s, warm_s, elapsed_s = map(median, zip(*turns[1:], strict=True))
+    times = f"{served_s:.2f} CPU-s in {elapsed_s:.1f} s, against {warm_s:.2f} CPU-s in a warm process"
+    print(f"The sample through the server: {times}: {served_s / warm_s:.2f} times (target: 1.25)", flush=True)
+
+
+def measure_fairness() -> None:
+    """The small test runs alone and beside the huge ones in turns. The first turn warms the workers up."""
+    with _serve() as stack:
+        modest, greedy, turns = Visitor(stack), Visitor(stack), []
+        for first_seed in FIRST_SEEDS:
+            small = {"pool": SMALL, "first_seed": first_seed}
+            alone_s = _measure(modest, small).elapsed_s
+            with _keep_busy(greedy):
+                turns.append((_measure(modest, small).elapsed_s, alone_s))
+    beside_s, alone_s = map(median, zip(*turns[1:], strict=True))
+    times = f"{beside_s:.1f} s, against {alone_s:.1f} s alone"
+    print(f"10 servers beside another visitor's two tests of 1,000: {times}: {beside_s / alone_s:.1f} times (target: 3)", flush=True)
 
 
 def profile_strategies() -> None:
@@ -86,18 +126,49 @@ def profile_strategies() -> None:
     print(f"{'all':<36}{spent_s.total():6.2f} CPU-s; SimPy: {study.plan['requests'] / (Yardstick().speed() * REFERENCE_PER_S):,.0f}")
 
 
-def _measure(visitor: Visitor, case: Case) -> Measured:
-    used_s, began, first_s = cpu_s(), time.monotonic(), None
-    job = visitor.post("/api/stress-tests/", case.body)
-    while job["state"] in ("queued", "running"):
-        assert time.monotonic() - began < LIMIT_S, f"{case.title} did not finish within {LIMIT_S} s"
-        time.sleep(FIRST_POLL_S if first_s is None else POLL_S)
-        job = visitor.json(f"/api/stress-tests/{job['id']}/")
+@contextmanager
+def _serve(has_empty_cache: bool = False) -> Iterator[Stack]:
+    with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
+        cache = {"XDG_CACHE_HOME": f"{folder}/kernels"} if has_empty_cache else {}
+        stack = Stack(Path(folder, "var"), NUMBA_CACHE_DIR=f"{folder}/numba", DISTVIZ_LEASE_S="20", **cache)
+        try:
+            wait_until(stack.start().pool, COMPILE_S, "the worker")
+            yield stack
+        finally:
+            stack.stop()
+
+
+def _upload_sample(visitor: Visitor) -> dict[str, object]:
+    """The scenario of the sample, whose recording the visitor now has."""
+    proxy = distviz.read_proxy_config(f"{EXAMPLE}nginx.conf")
+    scenario = variable(load_scenario(distviz.read_log(f"{EXAMPLE}access.log.gz", proxy_config=proxy)))
+    document = parse(scenario.to_dict())
+    with Client(visitor.stack.url, None) as client:
+        client._session.cookies.update(visitor.cookies)
+        upload_recordings(client, document, find_recordings(scenario, document))
+    return document.document()
+
+
+@contextmanager
+def _keep_busy(visitor: Visitor) -> Iterator[None]:
+    """During the block, as many huge tests as a visitor may have are computing their cells."""
+    keys = [visitor.post("/api/stress-tests/", {"pool": HUGE})["id"] for _test in range(2)]
+    wait_until(lambda: all(visitor.json(f"/api/studies/{key}/")["done"] > 1 for key in keys), COMPILE_S, "a cell of each", every_s=0.5)
+    yield
+    for key in keys:
+        assert visitor.post(f"/api/experiments/{key}/cancel/", {})["state"] == "cancelled", "a huge test ended before the small one"
+
+
+def _measure(visitor: Visitor, body: Mapping[str, object]) -> Measured:
+    server = psutil.Process(visitor.stack.process.pid)
+    used_s, began, first_s = family_cpu_s(server), time.monotonic(), None
+    started = visitor.post("/api/stress-tests/", body)
+    for job in follow_study(visitor, started["id"]):
         if first_s is None and any(cell["values"] for row in job["stress"]["rows"] for cell in row["cells"]):
             first_s = time.monotonic() - began
     assert job["state"] == "done" and job["stress"]["report"], job["error"]
     elapsed_s = time.monotonic() - began
-    return Measured(job, first_s or elapsed_s, elapsed_s, cpu_s() - used_s)
+    return Measured(started | job, first_s or elapsed_s, elapsed_s, family_cpu_s(server) - used_s)
 
 
 def _print_case(case: Case, measured: Measured, speed: float) -> None:
@@ -113,4 +184,5 @@ def _print_case(case: Case, measured: Measured, speed: float) -> None:
 
 
 if __name__ == "__main__":
-    profile_strategies() if "--strategies" in sys.argv[1:] else main()
+    parts = {"--overhead": measure_overhead, "--fairness": measure_fairness, "--strategies": profile_strategies}
+    parts[sys.argv[1]]() if sys.argv[1:] else main()
