@@ -43,8 +43,8 @@ def fill_maglev(table):
                 table[record + TURNS] -= TURN
                 place, skip = table[record + PLACE], table[record + SKIP]
                 while table[1 + place] != EMPTY:
-                    place += skip
-                    place -= size * (place >= size)
+                    place += skip - size
+                    place += size & place >> 63  # the remainder, without a division or a branch
                 table[1 + place], table[record + PLACE] = table[record], place
                 filled += 1
     table[0] = size

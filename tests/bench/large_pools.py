@@ -64,6 +64,7 @@ def format_costs(product: str, strategy: Mapping[str, object], has_faults: bool)
 def make_config(product: str, strategy: Mapping[str, object], servers: int, has_faults: bool) -> Config:
     """Every size has the same load per server."""
     options = read_defaults(product) | {"strategy": strategy}
+    options["breakers"] = {"max_requests": REQUESTS}  # Envoy's default would turn most requests of a large pool away
     options["arrivals"] = {"law": "poisson", "rate_per_s": LOAD * servers * WORKERS * 1000 / SERVICE_MS}
     group = options["servers"][0]
     options["servers"] = [group | {"count": servers}]

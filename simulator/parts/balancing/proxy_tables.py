@@ -35,8 +35,9 @@ def describe_servers(servers: Sequence[int], weight: Sequence[float]) -> tuple[t
 
 def integer_weights(weights: Sequence[float]) -> Weights:
     """The weights themselves if a proxy could have them, else small integers in about the same proportions."""
-    if not weights or (all(weight == int(weight) for weight in weights) and sum(weights) <= MAX_TOTAL_WEIGHT):
-        return tuple(int(weight) for weight in weights)
+    whole = tuple(map(int, weights))
+    if whole == tuple(weights) and sum(whole) <= MAX_TOTAL_WEIGHT:
+        return whole
     scale = min(HAPROXY_POINTS / min(weights), MAX_TOTAL_WEIGHT / sum(weights))
     return tuple(max(1, round(weight * scale)) for weight in weights)
 
@@ -50,15 +51,27 @@ def nginx_ring(names: tuple[int, ...], weights: Weights) -> Table:
         for _ in range(NGINX_POINTS * weight):
             position = crc32(position.to_bytes(4, "little"), name)
             positions.append(position)
-    return _ring(np.array(positions, np.int64), np.repeat(np.arange(len(weights)), NGINX_POINTS * np.array(weights, np.int64)))
+    owners, _numbers = number_points(range(len(weights)), [NGINX_POINTS * weight for weight in weights])
+    return _ring(*sort_points(np.array(positions, np.int64), owners))
+
+
+def haproxy_ring(servers: Sequence[int], weight: Sequence[float]) -> Table:
+    """HAProxy's ring. A server's points do not depend on the others, so it is cut from a cached one that also has the missing servers."""
+    members, weights = describe_servers(servers, weight)
+    is_member = np.zeros(max(members, default=-1) + 1, np.bool_)
+    is_member[list(members)] = True
+    all_weights = np.array(describe_servers(range(len(is_member)), weight)[1], np.int64)
+    all_weights[is_member] = weights
+    positions, owners = _whole_haproxy_ring(tuple(all_weights.tolist()))
+    kept = is_member[owners]
+    return _ring(positions[kept], owners[kept])
 
 
 @lru_cache(maxsize=8)
-def haproxy_ring(servers: tuple[int, ...], weights: Weights) -> Table:
-    """HAProxy's ring, which depends only on the servers' positions in the backend and on their weights."""
-    owners, numbers = number_points(servers, [HAPROXY_POINTS * min(weight, MAX_WEIGHT) for weight in weights])
+def _whole_haproxy_ring(weights: Weights) -> tuple[Table, Table]:
+    owners, numbers = number_points(range(len(weights)), [HAPROXY_POINTS * min(weight, MAX_WEIGHT) for weight in weights])
     inputs = (owners + 1) * HAPROXY_POINTS * MAX_WEIGHT + numbers
-    return _ring(cast(Table, avalanche(cast(int, inputs))), owners)  # its operators also work on arrays
+    return sort_points(cast(Table, avalanche(cast(int, inputs))), owners)  # its operators also work on arrays
 
 
 def haproxy_map(servers: tuple[int, ...], weights: Weights) -> Table:
@@ -72,10 +85,10 @@ def haproxy_cycle(servers: tuple[int, ...], weights: Weights) -> Table:
     """One cycle of HAProxy's roundrobin; if the weights differ, its plan for haproxy_orders.fill_cycle."""
     if len(set(weights)) <= 1:
         return np.array([len(servers), *servers], np.int64)
-    order = sorted(range(len(servers)), key=lambda index: -weights[index])
+    order = sorted(range(len(servers)), key=weights.__getitem__, reverse=True)
     turns = [TURNS * weights[index] for index in order]
     return plan_table(sum(turns), [servers[index] for index in order], turns)
 
 
 def _ring(positions: Table, owners: Table) -> Table:
-    return np.concatenate([np.array([len(owners)], np.int64), *sort_points(positions, owners)])
+    return np.concatenate([np.array([len(owners)], np.int64), positions, owners])

@@ -28,8 +28,7 @@ class HAProxyHash(Option):
 
 def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     """The ring or the map."""
-    table = haproxy_ring if params[0] else haproxy_map
-    return table(*describe_servers(servers, weight))
+    return haproxy_ring(servers, weight) if params[0] else haproxy_map(*describe_servers(servers, weight))
 
 
 @strategy(

@@ -7,7 +7,7 @@ from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.parts.balancing.hashing import POSITIONS
 from simulator.parts.balancing.proxy_hashes import nearest_point, next_among
-from simulator.parts.balancing.proxy_tables import Table, describe_servers, haproxy_ring
+from simulator.parts.balancing.proxy_tables import Table, haproxy_ring
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
 from simulator.parts.balancing.strategies import strategy
 from simulator.parts.options import Option, quantity
@@ -35,7 +35,7 @@ class HAProxyRandom(Option):
 
 def build(servers: Integers, weight: Floats, params: Floats, key: int) -> Table:
     """The ring."""
-    return haproxy_ring(*describe_servers(servers, weight))
+    return haproxy_ring(servers, weight)
 
 
 @strategy(
