@@ -70,7 +70,9 @@ def make_config(product: str, strategy: Mapping[str, object], servers: int, has_
     options["servers"] = [group | {"count": servers}]
     if has_faults:
         shares = {1: servers // 4, 2: servers // 2, 3: servers // 4}
-        options["servers"] = [group | {"count": count, "weight": weight, "slots": WORKERS * weight // 2} for weight, count in shares.items()]
+        options["servers"] = [
+            group | {"count": count, "weight": weight, "slots": WORKERS * weight // 2} for weight, count in shares.items()
+        ]
         options["retries"] = options["retries"] | {"retries": 3, "target": "untried"}
         options |= {"passive": {"on": True}, "health": {"on": True}}
     return Config.model_validate(options)

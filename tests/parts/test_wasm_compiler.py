@@ -11,6 +11,8 @@ import wasmtime
 from simulator.engine import chance
 from simulator.parts.backends.wasm_modules import generate_kernel
 from simulator.parts.jit.address_table import addresses
+from simulator.parts.jit.arrays import move
+from simulator.parts.jit.inner import python_function
 from simulator.parts.jit.interface import FLOAT, INT, EntryPoint
 from simulator.parts.jit.wasm import compiler
 from simulator.parts.jit.wasm.encoding import PYODIDE, WASMTIME
@@ -162,6 +164,23 @@ def test_an_index_out_of_range_or_a_slice_with_gaps_traps(function, valid, inval
 
 def allocates(s):
     s.ints[0] = len([1, 2])
+
+
+def moves(s, to, start, count):
+    move(s.cube[1, 1], to, start, count)
+
+
+def test_a_move_copies_overlapping_ranges_and_stays_within_its_array():
+    run = compiled(moves, INT, INT, INT)
+    for to, start, count in product(range(-1, 6), repeat=3):
+        if min(to, start, count) < 0 or max(to, start) + count > 4:
+            with pytest.raises(IndexError):
+                run(to, start, count)
+            continue
+        expected, interpreted = list(range(24)), [16, 17, 18, 19]
+        expected[16 + to : 16 + to + count] = expected[16 + start : 16 + start + count]
+        python_function(move)(interpreted, to, start, count)
+        assert run(to, start, count)[2] == expected and interpreted == expected[16:20]
 
 
 def test_unsupported_code_is_reported_with_its_line():

@@ -16,6 +16,7 @@ A kernel is a set of functions over a State, which is a named tuple of NumPy arr
     interpretation.py         runs the same source in plain Python
     object_view.py            the State as interpreted code accesses it
     wasm/                     compiles the same source to WebAssembly, and runs it
+    arrays.py                 moves within an array
     priority_queues.py        event queues
     random_numbers.py         compiled versions of the engine's random number functions
 """

@@ -7,13 +7,14 @@ from functools import partial, reduce
 
 import numpy as np
 
-from simulator.parts.jit import random_numbers
+from simulator.parts.jit import arrays, random_numbers
 from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import support
 from simulator.parts.jit.wasm.values import (
     BOOL,
     FLOAT,
     INT,
+    NOTHING,
     UINT,
     Array,
     Body,
@@ -105,6 +106,17 @@ def _extreme(function: object, body: Body, *values: Value) -> Value:
     return reduce(partial(body.call, function), values)
 
 
+def _move(body: Body, array: Value, to: Value, start: Value, count: Value) -> Value:
+    if not isinstance(array.type, Array) or array.type.ndim != 1:
+        raise UnsupportedError(f"moving within {array.type}")
+    body.call(support.require_ranges, to, start, count, _length(body, array))
+    in_bytes = op.i64(array.type.dtype.itemsize) + op.I64_MUL
+    for position in (to, start):
+        body.emit(array.parts[0], cast(position, INT).code, in_bytes, op.I64_ADD, body.target.narrow)
+    body.emit(cast(count, INT).code, in_bytes, body.target.narrow, op.MEMORY_COPY)
+    return NOTHING
+
+
 BUILT_IN: dict[object, Callable[..., Value]] = {
     len: _length,
     min: partial(_extreme, support.smaller),
@@ -123,6 +135,7 @@ BUILT_IN: dict[object, Callable[..., Value]] = {
     math.ldexp: lambda body, *values: body.call(support.ldexp, *values),
     random_numbers.int_from_float: partial(_instruction, FLOAT, op.I64_REINTERPRET, INT),
     random_numbers.float_from_int: partial(_instruction, INT, op.F64_REINTERPRET, FLOAT),
+    arrays.move: _move,
     support.quotient: partial(_instruction, INT, op.I64_DIV_S, INT),
 }
 """By function: what compiles a call of it, from the Body and the arguments."""

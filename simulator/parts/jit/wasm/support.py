@@ -101,3 +101,8 @@ def bound(index: int, length: int) -> int:
 def require(condition: bool) -> None:
     """Trap unless the condition holds."""
     assert condition
+
+
+def require_ranges(first: int, second: int, count: int, length: int) -> None:
+    """Trap unless an array of this length has `count` elements from both positions on."""
+    require(0 <= count <= length and min(first, second) >= 0 and max(first, second) <= length - count)

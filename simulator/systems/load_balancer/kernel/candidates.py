@@ -10,6 +10,7 @@ import numpy as np
 from simulator.engine.clock import NEVER
 from simulator.parts.balancing.changes import note_all_changed, note_change
 from simulator.parts.balancing.proxy_hashes import count_before
+from simulator.parts.jit.arrays import move
 from simulator.systems.load_balancer.kernel.change_log import log_change
 from simulator.systems.load_balancer.kernel.passive_checks import find_next_second, is_suspended
 from simulator.systems.load_balancer.kernel.proxy_queue import get_limit, is_eligible, is_full
@@ -86,8 +87,7 @@ def insert(s: Kernel, b: Index, server: int) -> None:
     position = count_before(row, front.candidates, server)
     if position < front.candidates and row[position] == server:
         return
-    for i in range(front.candidates, position, -1):
-        row[np.uint64(i)] = row[np.uint64(i - 1)]
+    move(row, position + 1, position, front.candidates - position)
     row[position] = server
     front.candidates += 1
     log_change(s, b, server)
@@ -101,6 +101,5 @@ def withdraw(s: Kernel, b: Index, server: int) -> None:
     if position == front.candidates or row[position] != server:
         return
     front.candidates -= 1
-    for i in range(position, front.candidates):
-        row[np.uint64(i)] = row[np.uint64(i + 1)]
+    move(row, position, position + 1, front.candidates - position)
     log_change(s, b, server)
