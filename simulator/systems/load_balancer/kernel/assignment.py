@@ -47,7 +47,7 @@ def assign(s: Kernel, r: Row, b: Index, chosen: int) -> int:
     request.server, request.in_flight, request.picked = chosen, 1, c.now
     if rules.fronted:
         pin(s, b, request)
-    add_load(s, b, server, 1)
+    add_load(s, b, chosen, 1)
     if rules.cancels == ON_START and request.attempt > 0:
         tie(s, r)
     s.nodes[server].sent += s.pool[whole_of(s, r)].sent >= c.warm

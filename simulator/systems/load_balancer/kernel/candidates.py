@@ -19,16 +19,16 @@ from simulator.systems.load_balancer.kernel.state_types import Index, Kernel
 
 
 @inline
-def add_load(s: Kernel, b: Index, server: Index, change: int) -> None:
+def add_load(s: Kernel, b: Index, server: int, change: int) -> None:
     """Balancer b has one attempt more (1) or fewer (-1) in flight at a server."""
     rules = s.rules[0]
-    s.in_flight[b, server] += change
+    s.in_flight[b, np.uint64(server)] += change
     if rules.follows_load:
-        note_change(s.shared[0, b], np.int64(server))
+        note_change(s.shared[0, b], server)
     if rules.selects or rules.guarded:
         s.fronts[b].in_flight += change
     if rules.selects and s.policy[0].skips_full and s.in_flight[b, server] + (change < 0) == get_limit(s, server):
-        review(s, b, np.int64(server))
+        review(s, b, server)
 
 
 @plain

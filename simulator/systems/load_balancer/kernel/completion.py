@@ -36,7 +36,7 @@ def forget(s, r, outcome):
     c, request = s.cells[0], s.pool[r]
     b, server = np.uint64(request.balancer), np.uint64(request.server)
     request.in_flight = 0
-    add_load(s, b, server, -1)
+    add_load(s, b, request.server, -1)
     if s.rules[0].selects:
         signal_free(s, b, request.server)
         if s.policy[0].passive:
