@@ -27,7 +27,7 @@ from simulator.studies.stress.watched import Watched
 from simulator.studies.study import Beat, Inputs, Performed
 
 FEW_STEPS = 12
-"""Samples cost a quarter of a small run. The search needs them only to see that a queue keeps growing."""
+"""The search needs samples only to see that a queue keeps growing."""
 KEPT_CANDIDATES = 64
 
 _latest: list[tuple[Candidates, Callable[[Candidate], ScenarioDocument | None]]] = []
