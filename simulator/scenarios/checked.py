@@ -19,6 +19,7 @@ MAX_POOLS_BYTES = 16 << 20
 """For a scenario with the other pools of its proxy. Each of those is within MAX_BYTES."""
 MAX_DEPTH = 32
 NOT_TEXT = re.compile(r"[\x00\ud800-\udfff]")
+UNCHANGED = frozenset((int, bool, type(None)))
 
 
 def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
@@ -26,16 +27,26 @@ def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
 
     prefix: put before the field's path in a Mistake.
     """
+    return _load(raw, prefix)[0]
+
+
+def load_checked(model: type[BaseModel], raw: dict | str | bytes) -> BaseModel:
+    """`checked` of `loaded`. Both need the document as text, which is written only once."""
+    return _validate(model, *_load(raw, ""), "")
+
+
+def _load(raw: dict | str | bytes, prefix: str) -> tuple[dict, str]:
     if isinstance(raw, (str, bytes, bytearray)):
         raw = _decoded(raw)
     if not isinstance(raw, dict):
         raise Mistake(prefix, N_("The document must be a JSON object."))
     tree = _tidied(raw, (prefix,) if prefix else (), 0)
-    if len(json.dumps(_without_pools(tree))) > MAX_BYTES:
+    text = json.dumps(tree)
+    if len(json.dumps(tree | {"pools": None}) if isinstance(tree.get("pools"), dict) else text) > MAX_BYTES:
         raise _too_large(MAX_BYTES)
-    if "pools" in tree and len(json.dumps(tree)) > MAX_POOLS_BYTES:
+    if len(text) > MAX_POOLS_BYTES:
         raise _too_large(MAX_POOLS_BYTES)
-    return tree
+    return tree, text
 
 
 def check_stored_size(document: dict) -> None:
@@ -52,8 +63,12 @@ def tidied(value, field: str, depth: int):
 
 def checked(model: type[BaseModel], tree: dict, prefix: str = "") -> BaseModel:
     """`tree` as an instance of `model`; Mistake names the first field that is wrong, below `prefix`."""
+    return _validate(model, tree, json.dumps(tree), prefix)
+
+
+def _validate(model: type[BaseModel], tree: dict, text: str, prefix: str) -> BaseModel:
     try:
-        return model.model_validate_json(json.dumps(tree), strict=True)
+        return model.model_validate_json(text, strict=True)
     except ValidationError as failure:
         raise _mistake(failure.errors(include_url=False), model, tree, prefix) from None
 
@@ -89,10 +104,6 @@ def _without_twins(pairs: list[tuple]) -> dict:
     return result
 
 
-def _without_pools(tree: dict) -> dict:
-    return tree | {"pools": None} if isinstance(tree.get("pools"), dict) else tree
-
-
 def _too_large(most: int) -> Mistake:
     return Mistake("", Phrase(N_("The document must be at most {size} kB."), size=most // 1024), status=413)
 
@@ -107,12 +118,18 @@ def _tidied(value, path: tuple, depth: int):
     if depth > MAX_DEPTH:
         raise _too_deep(path)
     if isinstance(value, dict):
-        return {_text(name, path): _tidied(inner, (*path, name), depth + 1) for name, inner in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [_tidied(inner, (*path, index), depth + 1) for index, inner in enumerate(value)]
-    if isinstance(value, str):
-        return _text(value, path)
-    return _plain(value, path)
+        copy, entries = dict(value), value.items()
+    elif isinstance(value, (list, tuple)):
+        copy, entries = list(value), enumerate(value)
+    else:
+        return _text(value, path) if isinstance(value, str) else _plain(value, path)
+    is_object, has_room = type(copy) is dict, depth < MAX_DEPTH
+    for step, inner in entries:  # most names and values are plain words or whole numbers, and not worth a call
+        if is_object and not (type(step) is str and step.isprintable()):
+            _text(step, path)
+        if not (has_room and (inner.isprintable() if type(inner) is str else type(inner) in UNCHANGED)):
+            copy[step] = _tidied(inner, (*path, step), depth + 1)
+    return copy
 
 
 def _text(value, path: tuple) -> str:

@@ -10,7 +10,7 @@ from simulator.engine.system import System, find_system, registered, system_name
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.scenarios.action_validation import check_action, check_actions, same_cast
-from simulator.scenarios.checked import check_stored_size, checked, dotted, loaded
+from simulator.scenarios.checked import check_stored_size, checked, dotted, load_checked
 from simulator.scenarios.content import (  # noqa: F401  some are only passed on
     Beat, Hints, Label, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, localized_lanes)
 from simulator.scenarios.import_report import ImportEntries
@@ -144,7 +144,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
 
     The story of a built-in Scenario is left out where the set-up is another: it might not be true here. `keep_beats` prevents that.
     """
-    document = checked(ScenarioDocument, loaded(raw))
+    document = load_checked(ScenarioDocument, raw)
     if find_system(document.system) is None:
         raise Mistake("system", Phrase(N_("The system {name} is neither built in nor loaded: {said}"), name=document.system,
                                        said=wrong_choice("system", document.system, registered())))
@@ -170,7 +170,7 @@ def configured(document: ScenarioDocument, config: dict) -> ScenarioDocument:
 def rescheduled(document: ScenarioDocument, duration_s: float, warm_up_s: float, actions: list[dict]) -> ScenarioDocument:
     """`document`, which has no story, with other times and Actions. Mistake as `parse` says it, but the Config is not read again."""
     given = {"format": FORMAT, "system": document.system, "duration_s": duration_s, "warm_up_s": warm_up_s, "actions": actions}
-    timed = checked(ScenarioDocument, loaded(given))
+    timed = load_checked(ScenarioDocument, given)
     _check_warm_up(timed)
     made = document.model_copy(update={"duration_s": timed.duration_s, "warm_up_s": timed.warm_up_s,
                                        "actions": _checked_actions(timed, document.options)})
