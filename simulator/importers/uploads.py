@@ -12,11 +12,14 @@ from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.traces import calibrated_scenario, call_graph, read_traces
 from simulator.importers.traces.import_report import import_report as trace_report
 from simulator.importers.traces.options import Cores, Pools, SamplingRate, Threads, parse_cores
+from simulator.importers.traces.reading import MAX_SPANS
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|pb|binpb|otlp|txt|ya?ml|gz|zip|tar|tgz))+$", re.I)
 MIN_RATE_PER_S, MAX_RATE_PER_S = 0.001, 10_000_000
+_OBJECTS_A_SPAN = 50
+"""At most. They all stay until the import ends, so the cycle collector would find nothing."""
 
 
 def scenario_of_file(
@@ -36,7 +39,7 @@ def scenario_of_file(
     name = _ENDINGS.sub("", "".join(character for character in filename if character.isprintable())).strip() or "file"
     kind = supported_kind(file, filename) or "traces"
     if kind == "traces":
-        with rare_collections():  # each span becomes dozens of objects, which all stay
+        with rare_collections(after=_OBJECTS_A_SPAN * MAX_SPANS):
             document, remarks = _of_traces(file, name, cores, sampling_rate, threads, pools)
     else:
         document, remarks = _of_deployment(file, kind, name, cores, rate_per_s)

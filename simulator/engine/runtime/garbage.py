@@ -17,13 +17,13 @@ GARBAGE_AFTER = 50_000
 
 
 @contextmanager
-def rare_collections() -> Iterator[None]:
+def rare_collections(after: int = GARBAGE_AFTER) -> Iterator[None]:
     """Raise the collector's threshold for the duration of the block."""
     before = gc.get_threshold()
-    if not 0 < before[0] < GARBAGE_AFTER:  # 0 turns the collector off
+    if not 0 < before[0] < after:  # 0 turns the collector off
         yield
         return
-    gc.set_threshold(GARBAGE_AFTER, *before[1:])
+    gc.set_threshold(after, *before[1:])
     try:
         yield
     finally:

@@ -25,7 +25,9 @@ NO_TIME = -1
 
 def scalar(value: object) -> str:
     """A string or number as text of bounded length; empty for anything else, and for 0 and false."""
-    return str(value)[:MAX_TEXT_LENGTH] if value and isinstance(value, (str, int)) else ""
+    if isinstance(value, str):
+        return value[:MAX_TEXT_LENGTH]
+    return str(value)[:MAX_TEXT_LENGTH] if value and isinstance(value, int) else ""
 
 
 def hexadecimal(value: object) -> str:

@@ -12,7 +12,7 @@ _SCOPES = ("scopeSpans", "instrumentationLibrarySpans")
 
 def is_resource(data: dict[str, object]) -> bool:
     """Whether this is a ResourceSpans object."""
-    return any(scopes in data for scopes in _SCOPES)
+    return not data.keys().isdisjoint(_SCOPES)
 
 
 def resource(data: dict[str, object]) -> Iterator[Span]:

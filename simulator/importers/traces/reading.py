@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from itertools import repeat
 from typing import BinaryIO
 
 from simulator.engine.words import N_
@@ -19,7 +20,8 @@ from simulator.scenarios.mistake import Mistake, Phrase
 MAX_SPANS = 100_000
 LIMITS = Limits(max_bytes=128 << 20, max_text_bytes=128 << 20, max_ratio=2000)
 
-_READERS: tuple[tuple[str, Callable[[dict[str, object]], bool], Callable[[dict[str, object]], Iterator[Span]]], ...] = (
+_Read = Callable[[dict[str, object]], Iterator[Span]]
+_READERS: tuple[tuple[str, Callable[[dict[str, object]], bool], _Read], ...] = (
     ("OpenTelemetry", otlp.is_resource, otlp.resource),
     ("Jaeger", jaeger.is_trace, jaeger.trace),
     ("Jaeger", jaeger.is_span, jaeger.span),
@@ -87,10 +89,16 @@ def _spans(values: Iterator[object]) -> Iterator[tuple[str, Span]]:
         while pending:
             inner = pending.pop()
             if isinstance(inner, dict):
-                reader = next(((tool, read) for tool, fits, read in _READERS if fits(inner)), None)
-                if reader:
-                    yield from ((reader[0], span) for span in reader[1](inner))
+                if reader := _find_reader(inner):
+                    yield from zip(repeat(reader[0]), reader[1](inner))
                     continue
                 inner = list(inner.values())
             if isinstance(inner, list):
                 pending += reversed([item for item in inner if item and isinstance(item, (dict, list))])
+
+
+def _find_reader(data: dict[str, object]) -> tuple[str, _Read] | None:
+    for tool, fits, read in _READERS:
+        if fits(data):
+            return tool, read
+    return None

@@ -157,7 +157,8 @@ class Visits:
             else:
                 inner.append((child, begin, stop))
         name = self._names.key("", node.span)
-        visit.work += [Activity(begin, stop, name) for begin, stop in free(start, end, taken)]
+        for begin, stop in free(start, end, taken):
+            visit.work.append(Activity(begin, stop, name))
         return inner
 
     def _call(self, node: Node, start: int, end: int, visit: Visit) -> None:

@@ -67,6 +67,6 @@ def _span(
     duration: int | None,
 ) -> Span:
     service, operation = name(local.get("serviceName")) or "unknown", name(data.get("name"))
-    trace, own_id, parent = (hexadecimal(data.get(key)) for key in ("traceId", "id", "parentId"))
+    trace, own_id, parent = map(hexadecimal, map(data.get, ("traceId", "id", "parentId")))
     found = Span(trace, own_id, parent, service, operation, kind, *interval(start, duration))
     return with_attributes(found, {"peer.service": remote.get("serviceName")} | tags, process_of(local | tags))

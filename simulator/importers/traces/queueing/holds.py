@@ -3,7 +3,7 @@
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple, TypeVar, cast
 
 import numpy as np
 
@@ -82,12 +82,12 @@ class Holds:
     def _shorten(self, holds: list[Hold]) -> list[Hold]:
         """The holds without what has been cut from the times inside them, if anything is left."""
         cuts = self._retiming.cuts
-        changed = {slot.visit for slot in cuts}
-        shortened = (
-            hold._replace(end_ns=hold.end_ns - sum(cuts.get(slot, 0) for slot in hold.inside)) if hold.visit in changed else hold
-            for hold in holds
-        )
-        return [hold for hold in shortened if hold.end_ns > hold.start_ns]
+        if changed := {slot.visit for slot in cuts}:
+            holds = [
+                hold._replace(end_ns=hold.end_ns - sum(cuts.get(slot, 0) for slot in hold.inside)) if hold.visit in changed else hold
+                for hold in holds
+            ]
+        return [hold for hold in holds if hold.end_ns > hold.start_ns]
 
     def work_before(self, visit: Visit, at_ns: int) -> tuple[Slot, ...]:
         """The uninterrupted work that ends at this time."""
@@ -196,14 +196,16 @@ class Holds:
         return self._shorten(self._once(self._find_bursts, service))
 
     def _find_bursts(self, service: str) -> list[Hold]:
-        found = []
-        for key, visit in self.visits[service]:
-            after = {call.end_ns: call.key for call in visit.calls}
-            for number, (pieces, end_ns) in enumerate(_stretches(visit.work)):
-                slots, start_ns = tuple([Slot(visit, piece) for piece in pieces]), pieces[0].start_ns
-                kind = key, after.get(start_ns, number > 0)
-                found.append(Hold(start_ns + visit.offset_ns, end_ns + visit.offset_ns, visit.origin, kind, visit, None, slots))
-        return found
+        stretches: list[list[Hold]] = []
+        ends: list[int] = []
+        for piece in self._once(self._find_work, service):
+            if stretches and piece.visit is stretches[-1][0].visit and piece.start_ns <= ends[-1]:
+                stretches[-1].append(piece)
+                ends[-1] = max(ends[-1], piece.end_ns)
+            else:
+                stretches.append([piece])
+                ends.append(piece.end_ns)
+        return list(map(_join, stretches, ends))
 
     def keys(self, service: str) -> list[EndpointKey]:
         """The endpoints of a component."""
@@ -247,17 +249,12 @@ class Holds:
         return Gaps(axis.times(holds, 0), np.array(lengths, float), kinds(holds))
 
 
-def _stretches(work: Iterable[Activity]) -> list[tuple[list[Activity], int]]:
-    """Groups of pieces that touch or overlap, each with its end."""
-    groups: list[list[Activity]] = []
-    ends: list[int] = []
-    for piece in sorted(work):
-        if not groups or piece.start_ns > ends[-1]:
-            groups.append([])
-            ends.append(piece.end_ns)
-        groups[-1].append(piece)
-        ends[-1] = max(ends[-1], piece.end_ns)
-    return list(zip(groups, ends, strict=True))
+def _join(pieces: list[Hold], end_ns: int) -> Hold:
+    """Pieces of work as one, whose kind is its place among the calls."""
+    first = pieces[0]
+    key, _name, after = cast(tuple[Hashable, ...], first.kind)
+    slots = tuple([piece.inside[0] for piece in pieces]) if pieces[1:] else first.inside
+    return Hold(first.start_ns, end_ns, first.origin, (key, after), first.visit, None, slots)
 
 
 class Axis:

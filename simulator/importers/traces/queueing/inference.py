@@ -86,6 +86,7 @@ class Inference:
         self._queued: set[str | Link] = set()  # the subjects for which requests waited
         self._slowed: set[str] = set()  # the components inside whose spans a queue was found
         self._resumed: set[str | Link] = set()  # the services whose client spans were found to end with a wait for the core
+        self._evidence: dict[int, tuple[Candidate, ceilings.Overlap, ceilings.Gaps]] = {}  # until the next change of times
         resources = list(self._pools_and_threads())
         self._runs = {found.subject: found for found in resources if self._may_be_kept(found)}
         candidates = [candidate for candidate in resources if _is_worth_testing(candidate)]
@@ -174,8 +175,10 @@ class Inference:
     # Evidence
 
     def _arrays(self, candidate: Candidate) -> tuple[ceilings.Overlap, ceilings.Gaps]:
-        axis = Axis(candidate.holds, candidate.grouping)
-        return axis.overlap, self._holds.gaps(candidate.waiters or candidate.holds, axis)
+        if id(candidate) not in self._evidence:
+            axis = Axis(candidate.holds, candidate.grouping)
+            self._evidence[id(candidate)] = candidate, axis.overlap, self._holds.gaps(candidate.waiters or candidate.holds, axis)
+        return self._evidence[id(candidate)][1:]
 
     def _queues(self, candidates: Sequence[Candidate]) -> list[tuple[Candidate, ceilings.Handovers]]:
         """Where requests wait. A wrong view of a pool hides their predecessors, which must not look like sampling if another fits."""
@@ -252,6 +255,7 @@ class Inference:
     def _accept(self, candidate: Candidate, finding: Finding) -> None:
         limits, retiming, subject = self.limits, self.retiming, candidate.subject
         self._accepted[candidate.option, subject] = finding.limit
+        self._evidence.clear()
         self._queued |= {subject} if finding.waits.any() else set()
         self._resumed |= {subject} if candidate.waiters else set()
         for hold, wait_ns in zip(candidate.waiters or candidate.holds, finding.waits.tolist(), strict=True):
