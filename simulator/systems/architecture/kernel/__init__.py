@@ -19,7 +19,7 @@ through these steps:
 
 Files
 -----
-    data          enums.py, records.py, feature_records.py, layout.py (all arrays)
+    data          enums.py, records.py, client_records.py, feature_records.py, layout.py (all arrays)
     core          loop.py, operations.py, events.py, clients.py, calls.py, instances.py, network.py, draws.py, faults.py, timeouts.py
     statistics    counters.py, call_log.py, call_checksums.py, paths.py
     empirical     samples.py

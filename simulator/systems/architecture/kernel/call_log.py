@@ -5,10 +5,11 @@ Of every call Python needs only a checksum and the latency. Whole rows are writt
 
 from simulator.parts.jit.inner import inline, plain
 from simulator.systems.architecture.kernel.call_checksums import compute_checksum
+from simulator.systems.architecture.kernel.client_records import Client
 from simulator.systems.architecture.kernel.connections import client_of
 from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.kernel.layout import LATENCY_BITS, LONGEST_LATENCY, ExtractColumn, LogColumn, View
-from simulator.systems.architecture.kernel.records import Cells, Client, Task
+from simulator.systems.architecture.kernel.records import Cells, Task
 
 
 @plain

@@ -1,9 +1,10 @@
 """Users' addresses and connections, and the choice of an instance by a link's strategy."""
 
 from simulator.parts.jit.inner import inline, plain
+from simulator.systems.architecture.kernel.client_records import Client
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
-from simulator.systems.architecture.kernel.records import Cells, Client, Task
+from simulator.systems.architecture.kernel.records import Cells, Task
 from simulator.systems.architecture.kernel.slow_start import keep_or_divert
 
 

@@ -7,6 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.parts.jit.tables import Floats, Grid, Ints, KernelEnum, Table
+from simulator.systems.architecture.kernel.client_records import Client, RequestType
 from simulator.systems.architecture.kernel.feature_records import (
     Breaker,
     Bucket,
@@ -27,18 +28,7 @@ from simulator.systems.architecture.kernel.feature_records import (
     Timeout,
     Violation,
 )
-from simulator.systems.architecture.kernel.records import (
-    Cells,
-    Client,
-    Component,
-    Endpoint,
-    Event,
-    Link,
-    Node,
-    Op,
-    RequestType,
-    Task,
-)
+from simulator.systems.architecture.kernel.records import Cells, Component, Endpoint, Event, Link, Node, Op, Task
 
 ANONYMOUS = 0
 """The address of all users who send only one request. Nothing is remembered about it."""

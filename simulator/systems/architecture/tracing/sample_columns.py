@@ -6,6 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.clock import MS
+from simulator.parts.indices import as_indices
 from simulator.parts.jit.tables import Ints
 from simulator.systems.architecture.kernel.enums import NodeState, Outcome
 from simulator.systems.architecture.kernel.layout import State
@@ -53,7 +54,7 @@ def count_columns(samples: Samples, messages: Sequence[tuple[int, int, int]]) ->
 def latency_columns(latencies: Ints, counts: Ints) -> Columns:
     """The mean and the p99 of the requests that succeeded since the previous sample; NaN without any. counts: of them, by sample."""
     samples = len(counts)
-    sample, (mean, p99) = np.arange(samples).repeat(counts), np.full((2, samples), np.nan)
+    sample, (mean, p99) = np.arange(samples).repeat(as_indices(counts)), np.full((2, samples), np.nan)
     known = counts > 0
     mean[known] = np.bincount(sample, latencies, samples)[known] / counts[known]
     bound = latencies.max(initial=0) + 1  # sorting one key is ten times as fast as `lexsort`

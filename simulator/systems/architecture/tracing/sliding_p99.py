@@ -65,7 +65,7 @@ class SlidingP99:
         self._candidates = _Candidates(*map(np.concatenate, zip(earlier, self._find_candidates(keys, position), strict=True)))
 
     def _find_candidates(self, keys: Ints, position: int) -> _Candidates:
-        rows = (keys <= self._limits.take(keys >> LATENCY_BITS)).nonzero()[0]
+        rows = (keys <= self._limits[keys >> LATENCY_BITS]).nonzero()[0]
         return _Candidates(keys[rows], np.add(rows, position, dtype=np.int64))
 
     def _select(self, starts: Ints, ends: Ints, ranks: Ints, is_known: Bools) -> Ints | None:

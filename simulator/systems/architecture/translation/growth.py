@@ -6,6 +6,7 @@ from simulator.parts.jit.tables import R, Table, new_table
 from simulator.systems.architecture.kernel.feature_records import PathEntry, Timeout
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Event, Task
+from simulator.systems.architecture.translation.call_log import with_longer_log
 
 
 def with_more_tasks(state: State) -> State:
@@ -16,7 +17,7 @@ def with_more_tasks(state: State) -> State:
     cells.free_row = size
     cells.free_rows += size
     if cells.logs_calls:
-        state = _with_longer_log(state, size)
+        state = with_longer_log(state, size)
     return with_larger_heap(state._replace(tasks=tasks))
 
 
@@ -58,13 +59,3 @@ def _doubled(table: Table[R], record: type[R]) -> Table[R]:
     doubled = new_table(record, 2 * len(table))
     np.asarray(doubled[: len(table)]).view(np.uint8)[:] = np.asarray(table).view(np.uint8)
     return doubled
-
-
-def _with_longer_log(state: State, calls: int) -> State:
-    return state._replace(
-        call_checksums=np.pad(state.call_checksums, (0, calls)),
-        call_log=np.pad(state.call_log, ((0, calls), (0, 0))),
-        log_extract=np.pad(state.log_extract, ((0, 0), (0, calls))),
-        latency_keys=np.pad(state.latency_keys, (0, 2 * calls)),
-        request_latencies=np.pad(state.request_latencies, (0, calls)),
-    )

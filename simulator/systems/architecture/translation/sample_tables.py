@@ -7,8 +7,9 @@ import numpy as np
 
 from simulator.engine.chance import key
 from simulator.parts.jit.tables import Ints, Table
+from simulator.systems.architecture.kernel.client_records import RequestType
 from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse
-from simulator.systems.architecture.kernel.records import Op, RequestType
+from simulator.systems.architecture.kernel.records import Op
 from simulator.systems.architecture.options.diagram import Ask, Drawn
 from simulator.systems.architecture.options.empirical import numbers
 from simulator.systems.architecture.options.steps import Call

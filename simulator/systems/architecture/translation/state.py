@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import TypedDict
 
 import numpy as np
-from numpy.typing import NDArray
 
 from simulator.engine.chance import key
 from simulator.engine.clock import MS, S
@@ -15,25 +14,17 @@ from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING, zipf_areas
 from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.kernel.client_records import Client, RequestType
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES, NodeState, Phase
 from simulator.systems.architecture.kernel.feature_records import Bucket, Connection, CoreSlot, PathEntry, SideEffect, Timeout, Violation
-from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, WHEEL_SLOTS, ExtractColumn, LogColumn, State, nodes_of
-from simulator.systems.architecture.kernel.records import (
-    Cells,
-    Client,
-    Component,
-    Event,
-    Link,
-    Node,
-    Op,
-    RequestType,
-    Task,
-)
+from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, WHEEL_SLOTS, State, nodes_of
+from simulator.systems.architecture.kernel.records import Cells, Component, Event, Link, Node, Op, Task
 from simulator.systems.architecture.options import diagram
 from simulator.systems.architecture.options.diagram import Clients, Drawn, instance_count
 from simulator.systems.architecture.translation.attacks import threat_table
 from simulator.systems.architecture.translation.breakers import breaker_arrays
 from simulator.systems.architecture.translation.cache_contents import cache_arrays
+from simulator.systems.architecture.translation.call_log import log_arrays
 from simulator.systems.architecture.translation.connection_pools import connection_pools
 from simulator.systems.architecture.translation.endpoints import endpoint_table
 from simulator.systems.architecture.translation.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
@@ -99,7 +90,7 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         breaker_windows=breaker_windows,
         caches=caches,
         cache_entries=cache_entries,
-        **_log_arrays(LOGGED_CALLS if logs_calls else 0),
+        **log_arrays(LOGGED_CALLS if logs_calls else 0),
         **load,
         **balancing,
         **function_arrays(config, seed, keys),
@@ -143,24 +134,6 @@ def _cells(config: Config, warm_ns: int, logs_calls: bool, network_altered: bool
         bug_unbounded_burst=config.faulty == "saves_up_growth",
         bug_overcommit=config.faulty == "crowds_environments",
         bug_timeout_ignores_init=config.faulty == "overlooks_slow_starts",
-    )
-
-
-class _LogArrays(TypedDict):
-    call_checksums: NDArray[np.uint64]
-    call_log: Ints
-    log_extract: Ints
-    latency_keys: Ints
-    request_latencies: Ints
-
-
-def _log_arrays(calls: int) -> _LogArrays:
-    return _LogArrays(
-        call_checksums=np.zeros(calls, np.uint64),
-        call_log=np.zeros((calls, len(LogColumn)), np.int64),
-        log_extract=np.zeros((len(ExtractColumn), calls), np.int64),
-        latency_keys=np.zeros(2 * calls, np.int64),
-        request_latencies=np.zeros(calls, np.int64),
     )
 
 
