@@ -169,6 +169,7 @@ def transmit_attempt(s: View, c: Cells, attempt: Task) -> None:
         make_ready(s, c, attempt, Stage.ARRIVING)
     elif delay < 0:
         attempt.stage = Stage.LOST
+        c.lost_calls += 1
         attempt.arrived = delay
     else:
         attempt.stage = Stage.IN_TRANSIT

@@ -172,6 +172,7 @@ def respond(s: View, c: Cells, call: Task, outcome: Outcome) -> None:
         schedule(s, c, c.now + delay, EventKind.RESPONSE_DELIVERED, call.row)
     else:
         call.stage = Stage.LOST
+        c.lost_calls += 1
         call.done = delay
         caller = s.tasks[call.parent]
         if caller.id != call.parent_id or caller.awaited_id != call.id:  # otherwise the caller discards it when it stops waiting
@@ -207,6 +208,7 @@ def throttle_function_call(s: View, c: Cells, task: Task) -> None:
 @plain
 def discard_lost_call(s: View, c: Cells, task: Task) -> None:
     """Log and free a call that the network lost and that its caller no longer waits for."""
+    c.lost_calls -= 1
     if task.holds_permit:
         release_permit(s, task)
     log_call(s, c, task)

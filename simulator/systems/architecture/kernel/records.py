@@ -63,6 +63,7 @@ class Cells(Record):
     delivered: int = 0
     cut: int = 0  # messages sent over a failed link, counted when they are sent
     lost: int = 0  # messages dropped by a lossy link, counted when they are sent
+    lost_calls: int = 0  # tasks whose stage is LOST now
     account_limit: int = 0  # busy environments allowed for all functions together; 0: no limit
     unreserved_limit: int = 0  # the part of it that no function has reserved
     unreserved_busy: int = 0  # busy environments of functions without a reservation

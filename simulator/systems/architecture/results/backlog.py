@@ -19,7 +19,7 @@ IS_QUEUED = np.isin(
 )
 """By stage: whether a task is in a queue whose length the kernel maintains."""
 IS_HELD = np.isin(np.arange(len(Stage)), (Stage.SLEEPING, Stage.BLOCKED))
-_OPEN, _PAUSED, _LOST = Outcome.OPEN.value, NodeState.PAUSED.value, Stage.LOST.value
+_OPEN, _PAUSED, _LOST, _AWAITING = Outcome.OPEN.value, NodeState.PAUSED.value, Stage.LOST.value, Stage.AWAITING_RESPONSE.value
 
 
 class Backlog(NamedTuple):
@@ -60,7 +60,7 @@ def current_backlog(state: State) -> Backlog:
         connections = np.bincount(pooled["node"], pooled["queued"], len(nodes)).astype(np.int64)
     if cells["may_defer"][0]:
         deferred = _count_by_node(state, _deferred(state))
-    if cells["lost"][0] or cells["cut"][0] or (cells["degraded"][0] and _is_any_paused(state)):
+    if cells["lost_calls"][0] or (cells["degraded"][0] and _is_any_paused(state)):
         at_paused, lost = _stalled(state)
         if len(at_paused):
             paused = _count_by_node(state, at_paused)
@@ -148,12 +148,15 @@ def _deferred(state: State) -> Ints:
 def _stalled(state: State) -> tuple[Ints, Ints]:
     """The rows of awaited calls (at a paused instance, lost). A loss that a timeout will soon repair counts only on a failed link."""
     tasks = _used_tasks(state)
-    callers = (tasks["stage"] == Stage.AWAITING_RESPONSE.value).nonzero()[0]
-    callers = callers[tasks["awaited_id"][callers] >= 0]
-    rows = tasks["awaited_row"][callers]
+    is_stalled = tasks["stage"] == _LOST
+    if _is_any_paused(state):
+        is_stalled |= (state.nodes["state"] == _PAUSED)[tasks["node"]]
+    rows = is_stalled.nonzero()[0]
+    rows = rows[tasks["parent"][rows] >= 0]
+    callers = tasks["parent"][rows]
+    is_awaited = (tasks["stage"][callers] == _AWAITING) & (tasks["awaited_id"][callers] >= 0) & (tasks["awaited_row"][callers] == rows)
+    rows, callers = rows[is_awaited], callers[is_awaited]
     is_lost = tasks["stage"][rows] == _LOST
-    if not (is_lost.any() or _is_any_paused(state)):
-        return rows[:0], rows[:0]
     node, caller = tasks["node"][rows], tasks["node"][callers]
     is_running = (tasks["arrived"][rows] >= 0) & (tasks["outcome"][rows] == _OPEN)
     is_cut = (state.cut[caller, node] > 0) | (state.cut[node, caller] > 0)

@@ -342,8 +342,8 @@ def message_totals(state: State) -> dict[str, int]:
 def _undelivered(state: State) -> tuple[int, int]:
     """The (dropped, cut off) messages that would have arrived by now."""
     lost, cut = state.cells["lost"].item(), state.cells["cut"].item()
-    if not (lost or cut):
-        return 0, 0
+    if not state.cells["lost_calls"].item():
+        return lost, cut
     tasks = state.tasks[: state.cells["used_rows"][0]]
     rows = ((tasks["stage"] == Stage.LOST.value) & (tasks["due"] > state.cells["now"][0])).nonzero()[0]
     fates = np.minimum(tasks["arrived"][rows], tasks["done"][rows]).tolist()
