@@ -5,11 +5,10 @@ from collections.abc import Sequence
 
 def bits(mask: int) -> list[int]:
     """The places of the bits that are set, lowest first."""
-    found = []
-    while mask:
-        low = mask & -mask
-        found.append(low.bit_length() - 1)
-        mask ^= low
+    lowest = max(0, (mask & -mask).bit_length() - 1)
+    digits, found, place = f"{mask >> lowest:b}"[::-1], [], -1  # clearing one bit at a time would copy the mask for each
+    while (place := digits.find("1", place + 1)) >= 0:
+        found.append(lowest + place)
     return found
 
 

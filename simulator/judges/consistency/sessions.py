@@ -38,11 +38,10 @@ def _must_have_seen(relations: Relations, guarantee: str) -> list[int]:
     """Of each operation, the writes that it must have seen if it is a read, as a mask."""
     if guarantee == "read_your_writes":
         return relations.session
+    if guarantee == "monotonic_writes":
+        return _gathered(relations, relations.session.__getitem__)
     seen = _gathered(relations, lambda source: 1 << source)
-    if guarantee == "monotonic_reads":
-        return seen
-    owed = relations.session if guarantee == "monotonic_writes" else seen
-    return _gathered(relations, lambda source: owed[source])
+    return seen if guarantee == "monotonic_reads" else _gathered(relations, seen.__getitem__)
 
 
 def _gathered(relations: Relations, owed: Callable[[int], int]) -> list[int]:
@@ -52,7 +51,8 @@ def _gathered(relations: Relations, owed: Callable[[int], int]) -> list[int]:
         for earlier in relations.direct[place]:
             if relations.session[place] >> earlier & 1:
                 source = relations.source.get(earlier, INITIAL)
-                found[place] |= found[earlier] | (0 if source == INITIAL else owed(source))
+                more = found[earlier] if source == INITIAL else found[earlier] | owed(source)
+                found[place] = found[place] | more if found[place] else more  # equal masks are shared, not copied
     return found
 
 

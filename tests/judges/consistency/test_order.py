@@ -14,6 +14,10 @@ def has_cycle(preds):
     return False
 
 
+def test_bits_are_listed_lowest_first():
+    assert [bits(mask) for mask in (0, 1, 0b10110, 1 << 5000 | 2)] == [[], [0], [1, 2, 4], [1, 5000]]
+
+
 def test_a_random_graph_gets_a_valid_order_or_a_real_cycle():
     random, cycles = Random(1), 0
     for _ in range(300):
