@@ -102,8 +102,13 @@ class Table:
 
     def _add_row(self, title: str, feature: Feature, workers: Sequence[Popen[str]]) -> None:
         """The versions take turns. Each repeat has another seed, because a server keeps results."""
-        for worker in workers:
-            self._ask(worker, feature, feature.size - 1)
+        self._ask(workers[0], feature, feature.size - 1)
+        try:
+            for worker in workers[1:]:
+                self._ask(worker, feature, feature.size - 1)
+        except MeasurementError as error:
+            print(f"The earlier commit cannot do the next: {error}")
+            workers = workers[:1]
         small, large = (self._measure(workers, feature, size) for size in (feature.size, GROWTH * feature.size))
         row = Row(title, small[0], large[0], self._find_floor_s(feature.name))
         self.rows.append(row)
