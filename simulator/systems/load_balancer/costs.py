@@ -7,9 +7,11 @@ from numpy.typing import NDArray
 
 from simulator.engine.cost import Cost
 from simulator.engine.words import N_
+from simulator.parts.balancing.strategies import named
 from simulator.parts.costs import lookup_table
 from simulator.parts.load.laws import mean_demand_ns, recorded_requests
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.workload import routes
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests
 from simulator.systems.load_balancer.layout import REQUEST
 
@@ -30,6 +32,8 @@ def costs(config: Config, duration_ns: int, inputs: dict[str, object]) -> Iterat
     option, entries, build_s = lookup_table(config.strategy, weight)
     if entries:
         yield Cost(f"strategy.{option}", 16 * entries * config.balancers.count, build_s * config.balancers.count, FEWER_BALANCERS)
+    if cells := named(config.strategy.name).count_index_cells(sum(group.count for group in config.servers)):
+        yield Cost("servers", 8 * cells * routes(config) * config.balancers.count, advice=FEWER_BALANCERS)
     arrivals = config.arrivals
     if arrivals.law == "closed" and arrivals.think_ms == 0 and all(group.queue_limit is None for group in config.servers):
         yield Cost("arrivals.clients", arrivals.clients * config.fan_out * REQUEST.itemsize, advice=SMALLER_FAN_OUT)

@@ -1,7 +1,7 @@
 """The differential oracle: the same load balancer as plain objects and one heap of events.
 
 Slow and simple, to be compared with the kernel request by request. It shares with the kernel the
-laws, the strategies and the check of Actions; the model itself is written a second time.
+laws, the strategies without an index and the check of Actions; the model itself is written a second time.
 """
 
 from heapq import heappop, heappush
