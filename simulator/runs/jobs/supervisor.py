@@ -26,8 +26,8 @@ from simulator.runs.jobs.slots import SHORT_S, Slot
 from simulator.runs.scheduling import task_queue
 from simulator.runs.scheduling.leased_work import WorkCancelled, lease
 
-RENEW_S = 0.5
-"""How often the lease is renewed, which is also how a cancellation is noticed."""
+RENEW_S = 1.0
+"""How often the lease is renewed, which is also how a cancellation is noticed. Most steps of a study end sooner."""
 
 log = logging.getLogger(__name__)
 _enabled = [False]
@@ -123,7 +123,7 @@ class Supervisor:
 
     def _watch(self) -> None:
         now = time.monotonic()
-        if self._lease is None or now - self._renewed < RENEW_S:
+        if self._lease is None or now - self._renewed < min(RENEW_S, settings.DISTVIZ_LEASE_S / 4):
             return
         self._renewed = now
         try:
