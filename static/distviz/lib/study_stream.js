@@ -39,6 +39,7 @@ class StudyStream {
   #show;
   #socket;
   #settle;
+  #failures = 0;
   #received = null; // over the current connection
 
   constructor(first, url, show) {
@@ -49,7 +50,7 @@ class StudyStream {
     this.#socket = new Socket("/ws/", {
       onOpen: () => this.#socket.send({ do: "watch_study", study: first.id }),
       onText: (message) => this.#receive(message),
-      onState: (state) => state === "reconnecting" && this.#fetch(),
+      onState: (_state, failures) => this.#countFailures(failures),
     });
   }
 
@@ -68,6 +69,12 @@ class StudyStream {
     } else if (message.is === "error") {
       this.#socket.renew(); // an outage, which may pass
     }
+  }
+
+  /** The socket reports a failure again when it retries. */
+  #countFailures(failures) {
+    if (failures > this.#failures) this.#fetch();
+    this.#failures = failures;
   }
 
   async #fetch() {
