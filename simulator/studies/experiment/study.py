@@ -56,7 +56,7 @@ class ExperimentStudy(Study[Plan, Slot, Results, LocalExperiment]):
     def list_loads(self) -> Iterable[Load]:
         """One for each cell. A sizing counts with the size that suits its load best, because its search soon leaves the others."""
         sizing, runs = self.plan["sizing"], planning.replications_a_cell(self.plan)
-        for number, at in enumerate(cells(self.plan["axes"])):
+        for number, at in enumerate(cells([dict(axis) for axis in self.plan["axes"]])):
             if sizing:
                 document = planning.cell_document(self.document, self.plan, at, sizing["low" if sizing.get("largest") else "high"])
             else:
