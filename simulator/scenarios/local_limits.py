@@ -9,8 +9,9 @@ from simulator.engine.cost import MB
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.limits import Limits, check_limits
+from simulator.scenarios.loads import Load, find_load
 from simulator.scenarios.mistake import Phrase, TooMuchWork
-from simulator.scenarios.size import Load, find_hard_limit, find_load, naming_fields
+from simulator.scenarios.size import find_hard_limit, naming_fields
 
 LARGEST_RUNS = 1000
 """All runs together may be this many times as large as the largest single one. That takes days."""

@@ -2,14 +2,10 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase, TooMuchWork
-
-if TYPE_CHECKING:
-    from simulator.scenarios.document import ScenarioDocument
 
 MAX_REQUESTS = 1_000_000_000
 MAX_EVENTS = 100_000_000
@@ -21,22 +17,7 @@ SENTENCES = {
 }
 
 
-class Load(NamedTuple):
-    """Runs of one scenario. requests: of them all; events, where a protocol runs. factor: multiplies the load of its config."""
-
-    document: "ScenarioDocument"
-    requests: float
-    factor: float = 1.0
-
-
-def find_load(document: "ScenarioDocument", inputs: Mapping[str, object], runs: float = 1, journal: Iterable[Action] = ()) -> Load:
-    """That of so many runs of `document` as it is."""
-    actions = [*document.deeds(), *journal]
-    factor = mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
-    return Load(document, runs * expected_work(document, actions, inputs), factor)
-
-
-def find_hard_limit(document: "ScenarioDocument") -> int:
+def find_hard_limit(document) -> int:
     """The most requests or events of one run."""
     return MAX_EVENTS if document.facts.kernel == "actors" else MAX_REQUESTS
 
@@ -65,6 +46,11 @@ def _work(estimate: Callable, document, actions: Iterable[Action], inputs: Mappi
     with naming_fields():
         expected = estimate(document.options, document.duration_ns, inputs)
     return expected * mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
+
+
+def find_load_factor(document, actions: Iterable[Action], inputs: Mapping) -> float:
+    """By how much `rate` Actions and the replay of a Recording multiply the load of the Config."""
+    return mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
 
 
 @contextmanager

@@ -20,8 +20,9 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.loads import Load, find_load
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.size import Load, expected_work, find_load
+from simulator.scenarios.size import expected_work
 
 if TYPE_CHECKING:  # it needs NumPy, which a protocol's hunt does without
     from simulator.scenarios.recordings.recording import Recording

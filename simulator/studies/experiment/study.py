@@ -11,8 +11,8 @@ from simulator.engine.words import N_
 from simulator.judges.tail import Tail, together, unpacked
 from simulator.scenarios import replication
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.loads import Load, find_load
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.size import Load, find_load
 from simulator.studies.experiment import plan as planning
 from simulator.studies.experiment.axes import cells
 from simulator.studies.experiment.cell import added

@@ -13,9 +13,9 @@ from simulator.reports.language import get_language, gettext
 from simulator.scenarios.changed_options import with_options
 from simulator.scenarios.content import MAX_TITLE
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.loads import Load
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import has_several_pools
-from simulator.scenarios.size import Load
 from simulator.studies.fix.exports.lanes import compare_runs
 from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request

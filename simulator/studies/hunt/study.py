@@ -8,8 +8,8 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.loads import Load
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.size import Load
 from simulator.studies.hunt import search, tasks
 from simulator.studies.hunt.plan import Plan, plan_hunt
 from simulator.studies.hunt.request import read_request

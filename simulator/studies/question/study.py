@@ -7,8 +7,8 @@ from pydantic import JsonValue
 
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.loads import Load, find_load
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.size import Load, find_load
 from simulator.studies.question import plan as planning
 from simulator.studies.question import request as questions
 from simulator.studies.question import tasks

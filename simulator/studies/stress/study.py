@@ -8,9 +8,9 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.loads import Load
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import has_several_pools
-from simulator.scenarios.size import Load
 from simulator.studies.stress.log_warnings import renew_log_warnings
 from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.request import index_request, read_request

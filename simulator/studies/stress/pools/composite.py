@@ -9,9 +9,9 @@ from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.loads import Load
 from simulator.scenarios.mistake import Mistake, Phrase, restored
 from simulator.scenarios.pool_documents import Json, format_key, list_pools, name_pool, read_pool
-from simulator.scenarios.size import Load
 from simulator.studies.stress.pools.plan import REFUSALS, Details, Member
 from simulator.studies.stress.verdict.pools.overview import Overview
 from simulator.studies.study import Beat, Performed, PlanT, Stage, TaskResult, TaskStudy, VerdictT
