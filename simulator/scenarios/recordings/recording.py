@@ -115,7 +115,7 @@ class Recording:
             if values is not None:
                 values.setflags(write=False)
 
-    def __getstate__(self) -> dict[str, Any]:
+    def __getstate__(self) -> dict[str, object]:
         """A pickle or a copy leaves out what has been derived, which may be far larger."""
         return {own.name: getattr(self, own.name) for own in fields(self)}
 
