@@ -165,9 +165,9 @@ def test_systems_and_scenarios_import_without_numba():
 
 @pytest.mark.parametrize("floor", PURE)
 def test_nothing_below_depends_on_the_process(floor):
-    """The files that walk a custom node's values use id() to recognise an object that they have seen. It reaches no result."""
+    """The files that walk a node's values use id() to recognise an object that they have seen. It reaches no result."""
     walkers = {ROOT / f"simulator/engine/custom/{name}.py" for name in ("checked_disk", "mutable_parts", "recordable", "snapshots")}
-    walkers.add(ROOT / "simulator/engine/tracing/field_values.py")
+    walkers |= {ROOT / "simulator/engine/tracing/field_values.py", ROOT / "simulator/engine/news.py"}
     wrong = [f"{file.relative_to(ROOT)}:{line}: {what}"
              for file in sorted((ROOT / "simulator" / floor).rglob("*.py"))
              for line, what in impurities(file.read_text(encoding="utf-8")) if not (file in walkers and what == "calls id()")]
