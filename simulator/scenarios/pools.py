@@ -1,6 +1,6 @@
 """What the scenario of a proxy's busiest pool keeps of the rest of the configuration."""
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -26,6 +26,6 @@ class Pools(Part):
     """
 
     # With JsonValue, pydantic would call Python for each value whenever the document is read or written.
-    others: list[dict[str, Any]] = Field(default_factory=list, max_length=MAX_POOLS - 1)
+    others: list[dict[str, object]] = Field(default_factory=list, max_length=MAX_POOLS - 1)
     requests: list[Annotated[int, Field(ge=0)]] = Field(default_factory=list, max_length=MAX_POOLS)
     skipped: list[Skipped] = Field(default_factory=list, max_length=MAX_POOLS)

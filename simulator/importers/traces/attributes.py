@@ -43,9 +43,6 @@ PURPOSES = {
 READ = frozenset(PURPOSES)
 """The names of all attributes that any reader uses."""
 
-_TIMED = Span._fields.index("failed")
-"""The number of fields that identify and time a span."""
-
 _HOST = re.compile(r"(?:\w+://)?(?:[^/?#]*@)?([^/:?,]+)")
 _PATH = re.compile(r"(?:\w+://[^/?]*)?([^?#]*)")
 _NO_NAME = re.compile(r"[\d.]+|localhost|[^\[\]]*+[\[\]].*|", re.S)
@@ -67,10 +64,8 @@ def with_attributes(span: Span, tags: Mapping[str, object], process: Origin, tra
     """`span` with what its attributes {name: value} state."""
     port = _first(tags, _PORT) if span.kind == "server" else ""
     statement_or_url = "".join([scalar(tags[name]) for name in _SUBJECT if name in tags])
-    return Span(
-        *span[:_TIMED],
+    return span._replace(
         failed=span.failed or _failed(tags),
-        links=span.links,
         route=_route(tags, _ROUTE),
         peer=_peer(tags) if span.kind in ("client", "producer") else None,
         sampling=_sampling(tags, trace_state),
