@@ -154,7 +154,7 @@ class Recording:
         return {}
 
     @property
-    def prepared(self) -> dict[str, Any]:
+    def prepared(self) -> dict[str, object]:
         """Where a system may keep what it has made of this Recording. A large one keeps nothing."""
         return vars(self).setdefault("_prepared", {}) if self.rows <= KEPT_REQUESTS else {}
 
