@@ -53,4 +53,4 @@ def run_distviz(seconds: float) -> tuple[float, int, float, str]:
 
 if __name__ == "__main__":
     for line in sys.stdin:
-        print(json.dumps(run_distviz(float(line))), flush=True)
+        print(json.dumps(run_distviz(*json.loads(line))), flush=True)

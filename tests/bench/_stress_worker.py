@@ -1,6 +1,6 @@
 """Runs the sample's stress test on request, in a warm process of either the current code or a release.
 
-It reads lines such as "row 11", which name the work and its first seed, and prints the CPU time and the failed or late requests of each.
+It reads lines such as ["row", 11], which name the work and its first seed, and prints the CPU time and the failed or late requests of each.
 """
 
 import json
@@ -20,8 +20,8 @@ def main() -> None:
     """Serve until the input ends."""
     log = distviz.read_log(EXAMPLE + "access.log.gz", proxy_config=distviz.read_proxy_config(EXAMPLE + "nginx.conf"))
     for line in sys.stdin:
-        work, first_seed = line.split()
-        compute = {"table": _prepare_table, "row": _prepare_row}[work](log, int(first_seed))
+        work, first_seed = json.loads(line)
+        compute = {"table": _prepare_table, "row": _prepare_row}[work](log, first_seed)
         began = time.process_time()
         found = compute()
         print(json.dumps([time.process_time() - began, found]), flush=True)

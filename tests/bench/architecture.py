@@ -5,11 +5,8 @@ instance, `all_of` for parallel branches. SimPy, a release and the current code 
 WebAssembly. Each result is the best of several runs, since background load can only slow a run down.
 """
 
-import json
 import random
 import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
 
@@ -17,11 +14,11 @@ import simpy
 
 from tests.bench import _architecture_worker, _release
 from tests.bench._architecture_worker import CORES, INSTANCES, RATE_PER_S, TREE, WORK_S
-from tests.bench.stress_speed import ONE_BACKEND, RELEASE
 
 CALLS_PER_S, TIMES_SIMPY = 600_000, 25
 """Targets: throughput on the reference CPU (where the SimPy baseline does 30,000 requests/s), and speedup over SimPy."""
 ROUNDS, SIMPY_S, DISTVIZ_S = 3, 0.2, 10
+WORKER = Path(_architecture_worker.__file__)
 
 
 def run_simpy(seconds: float) -> tuple[float, int, float]:
@@ -59,29 +56,18 @@ def run_simpy(seconds: float) -> tuple[float, int, float]:
     return time.process_time() - began, len(calls), sum(latencies) / len(latencies)
 
 
-@contextmanager
-def start_worker(folder: Path) -> Iterator[Callable[[float], list]]:
-    """A function that runs the diagram for so many seconds, in a warm process with the product of `folder`."""
-
-    def measure(seconds: float) -> list:
-        print(seconds, file=process.stdin, flush=True)
-        return json.loads(process.stdout.readline())
-
-    with _release.start(folder, _architecture_worker.__file__, extra=ONE_BACKEND) as process:
-        measure(1)  # compiles the kernel or loads it from the cache
-        yield measure
-
-
 def main() -> None:
     """Print the three throughputs and whether the target is met."""
-    with _release.unpacked(RELEASE) as released:
+    with _release.unpacked(_release.LATEST) as released:
         if released is None:
             return
-        with start_worker(released) as old, start_worker(_release.CURRENT) as new:
+        with _release.converse(released, WORKER) as old, _release.converse(_release.CURRENT, WORKER) as new:
+            old(1)  # compiles the kernel or loads it from the cache
+            new(1)
             rounds = [(run_simpy(SIMPY_S), old(DISTVIZ_S), new(DISTVIZ_S)) for _ in range(ROUNDS)]
     assert all(before[1:] == after[1:] for _simpy, before, after in rounds), "the results differ from those of the release"
     best = [max((calls / spent_s, mean_s) for spent_s, calls, mean_s, *_digest in runs) for runs in zip(*rounds, strict=True)]
-    for name, (speed, mean_s) in zip(("SimPy", RELEASE[:7], "distviz"), best, strict=True):
+    for name, (speed, mean_s) in zip(("SimPy", _release.LATEST[:7], "distviz"), best, strict=True):
         print(f"{name:8} {speed:10,.0f} calls per CPU-second, {speed / best[0][0]:4.1f} x SimPy   mean latency {mean_s * 1000:.2f} ms")
     verdict = "met" if best[-1][0] >= TIMES_SIMPY * best[0][0] else "MISSED"
     print(f"target: {TIMES_SIMPY} x SimPy ({verdict}); on the reference CPU: {CALLS_PER_S:,} calls per CPU-second")

@@ -85,13 +85,12 @@ def main() -> None:
 
 def measure_overhead() -> None:
     """The server and the warm process take turns, with the same seeds. The first turn warms both up."""
-    with _serve() as stack, _release.start(_release.CURRENT, _stress_worker.__file__, extra={"DISTVIZ_BACKEND": "wasm"}) as warm:
+    with _serve() as stack, _release.converse(_release.CURRENT, Path(_stress_worker.__file__)) as warm:
         visitor = Visitor(stack)
         document, turns = _upload_sample(visitor), []
         for first_seed in FIRST_SEEDS:
             served = _measure(visitor, {"document": document, "first_seed": first_seed})
-            print("table", first_seed, file=warm.stdin, flush=True)
-            warm_s, _shares = json.loads(warm.stdout.readline())
+            warm_s, _shares = warm("table", first_seed)
             turns.append((served.cpu_s, warm_s, served.elapsed_s))
     served_s, warm_s, elapsed_s = map(median, zip(*turns[1:], strict=True))
     times = f"{served_s:.2f} CPU-s in {elapsed_s:.1f} s, against {warm_s:.2f} CPU-s in a warm process"
