@@ -29,8 +29,8 @@ KERNEL = KernelDefinition(
     methods={"pick": Method(5, has_result=True), "observe": Method(5), "served": Method(5)},
     adapt=strategy_calls.called,
     variants={  # the unit of work is a request
-        tuple((lean.PLAIN | lean.SINGLE_CLASS).items()): NumbaCost(compile_s=10, saved_s=0.13e-6),
-        tuple(lean.PLAIN.items()): NumbaCost(compile_s=10, saved_s=0.13e-6),
-        (): NumbaCost(compile_s=45, saved_s=0.3e-6),
+        tuple((lean.PLAIN | lean.SINGLE_CLASS).items()): NumbaCost(compile_s=10, saved_s=0.1e-6),
+        tuple(lean.PLAIN.items()): NumbaCost(compile_s=10, saved_s=0.1e-6),
+        (): NumbaCost(compile_s=60, saved_s=0.12e-6),
     },
 )
