@@ -8,7 +8,7 @@ from numba import njit, types
 
 from simulator.parts.jit.compilation import _contents
 from simulator.parts.jit.interpretation import Program
-from simulator.parts.jit.tables import KernelEnum, Record, StreamKey, concatenated, new_grid, new_table, table_of
+from simulator.parts.jit.tables import KernelEnum, Record, StreamKey, new_grid, new_table, table_of
 
 
 class Phase(KernelEnum):
@@ -38,7 +38,7 @@ def test_new_records_have_the_declared_defaults():
 
 
 def test_fields_of_a_record_in_a_table_are_attributes():
-    table = concatenated(new_table(Worker, 1), table_of(Worker, [Worker(paused=True, key=2**64 - 1)]))
+    table = table_of(Worker, [Worker(), Worker(paused=True, key=2**64 - 1)])
     table[0].owner = 3
     assert table.tolist() == [(7, 3, 0, 1.5, 0), (7, -1, 1, 1.5, 2**64 - 1)]
     with pytest.raises(AttributeError):

@@ -122,8 +122,3 @@ def table_of(record: type[R], rows: Iterable[R]) -> Table[R]:
     """An array with the values of these instances."""
     values = attrgetter(*record.__annotations__)
     return cast(Table[R], np.array([values(row) for row in rows], record.dtype))
-
-
-def concatenated(first: Table[R], second: Table[R]) -> Table[R]:
-    """A new array with the records of both."""
-    return cast(Table[R], np.concatenate([first, second]))
