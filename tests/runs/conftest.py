@@ -12,6 +12,7 @@ from simulator.runs import announce
 from simulator.runs.runs.creation import create_run
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who
+from simulator.runs.studies import turns
 
 DOCUMENT = {
     "format": "distviz-scenario/1", "system": "load_balancer", "title": "Four servers", "duration_s": 10, "seed": 7,
@@ -48,6 +49,12 @@ def experiment_steps(monkeypatch):
     queued = []
     monkeypatch.setattr(task_queue, "queue_experiment", lambda key, generation, chains=task_queue.CHAINS: queued.extend([(key, generation)] * chains))
     return queued
+
+
+@pytest.fixture(autouse=True)
+def one_step_a_turn(monkeypatch):
+    """How many steps fit into a turn would depend on the machine's speed."""
+    monkeypatch.setattr(turns, "TURN_S", -1.0)
 
 
 @pytest.fixture(autouse=True)

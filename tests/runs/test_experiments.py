@@ -262,9 +262,9 @@ def test_a_chunk_that_takes_too_long_leaves_its_rest_to_others(start, work, monk
 def test_every_slot_is_played_once_and_no_chunk_is_left(start, work, monkeypatch):
     slots, add = [], worker.add
 
-    def recorded(store, chunk, played, seconds):
+    def recorded(store, chunk, played, *rest):
         slots.extend((slot.number, slot.seed_index) for slot, _performed in played)
-        return add(store, chunk, played, seconds)
+        return add(store, chunk, played, *rest)
 
     monkeypatch.setattr(worker, "add", recorded)
     experiment = finished(start(), work)

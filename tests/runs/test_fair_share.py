@@ -109,6 +109,7 @@ def test_a_turn_is_not_given_to_a_long_step_without_a_slot(start, workers, monke
 def test_a_turn_goes_on_without_the_broker_until_other_work_waits(start, monkeypatch, waiting, done):
     monkeypatch.setattr(chunks, "choose_size", lambda _row: 1)
     monkeypatch.setattr(turns.time, "monotonic", lambda: 0.0)
+    monkeypatch.setattr(turns, "TURN_S", 3600)
     monkeypatch.setattr(task_queue, "waiting_runs", lambda: waiting == "a run")
     row = start("first", seeds=6)
     if waiting == "a study":

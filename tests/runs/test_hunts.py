@@ -93,9 +93,9 @@ def test_every_seed_is_searched_once_and_chunks_grow(hunt, work, monkeypatch):
     monkeypatch.setattr(leased_work, "STEP_S", 60)  # so that they grow however busy the machine is
     searched, add = [], worker.add
 
-    def recorded(store, chunk, finished, seconds):
+    def recorded(store, chunk, finished, *rest):
         searched.append([task for task, _performed in finished if isinstance(task, int)])
-        return add(store, chunk, finished, seconds)
+        return add(store, chunk, finished, *rest)
 
     monkeypatch.setattr(worker, "add", recorded)
     work()
