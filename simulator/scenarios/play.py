@@ -191,9 +191,10 @@ class Playing:
 
     def operations(self) -> list[dict]:
         """Run to the end and return every operation of the clients, in the order of invocation; once only."""
-        for _segment in self.segments(first=self.plan.count):
-            pass
-        return self.told
+        found = {}
+        for segment in self.segments():
+            found |= {row["id"]: row for row in segment.tables["operations"]}
+        return [found[number] for number in sorted(found)]
 
     def story(self, until: Callable[[Chronicle], bool] = lambda _story: False) -> Chronicle:
         """Run to the end, or until `until` (asked after every window), and return the whole story; once only."""
