@@ -19,7 +19,6 @@ from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import TerminalCommand
 from simulator.terminal.process import FIND_A_FIX, command_line
 from simulator.terminal.suite_options import (
-    INVALID_INPUT,
     NOT_PASSED,
     add_suite,
     fit_screen,
@@ -55,7 +54,6 @@ exit codes:
   1    it fails a test, or there is no verdict
   2    invalid input or command line
   130  interrupted"""
-    error_code = INVALID_INPUT
     reword = staticmethod(reword_suite)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
