@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from simulator.engine.action import Action
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.size import expected_work, find_load_factor
+from simulator.scenarios.size import expected_work, find_amplification
 
 
 class Load(NamedTuple):
@@ -19,4 +19,4 @@ class Load(NamedTuple):
 def find_load(document: ScenarioDocument, inputs: Mapping[str, object], runs: float = 1, journal: Iterable[Action] = ()) -> Load:
     """That of so many runs of `document` as it is."""
     actions = [*document.deeds(), *journal]
-    return Load(document, runs * expected_work(document, actions, inputs), find_load_factor(document, actions, inputs))
+    return Load(document, runs * expected_work(document, actions, inputs), find_amplification(document, actions, inputs))

@@ -45,10 +45,10 @@ def expected_work(document, actions: Iterable[Action], inputs: Mapping) -> float
 def _work(estimate: Callable, document, actions: Iterable[Action], inputs: Mapping) -> float:
     with naming_fields():
         expected = estimate(document.options, document.duration_ns, inputs)
-    return expected * mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
+    return expected * find_amplification(document, actions, inputs)
 
 
-def find_load_factor(document, actions: Iterable[Action], inputs: Mapping) -> float:
+def find_amplification(document, actions: Iterable[Action], inputs: Mapping) -> float:
     """By how much `rate` Actions and the replay of a Recording multiply the load of the Config."""
     return mean_load(actions, document.duration_ns) * _times_as_many(document, inputs)
 

@@ -150,7 +150,7 @@ class Recording:
 
     @cached_property
     def replays(self) -> dict[tuple[object, ...], "Recording"]:
-        """The latest that resampling.taken has derived from this one, oldest first. Whoever holds this Recording may have them."""
+        """The latest replays that resampling.taken has derived from it, oldest first. They need no access check of their own."""
         return {}
 
     @property

@@ -169,6 +169,11 @@ class Recording:
     def __init__(self, arrival_ns, demand_ns=None):
         self.arrival_ns, self.demand_ns = np.asarray(arrival_ns), demand_ns
 
+    @property
+    def prepared(self):
+        """It keeps nothing, like a large recording."""
+        return {}
+
 
 def balancer(options: dict, duration_ns: int = 3 * S, seed: int = 1, inputs: dict | None = None, warm_up_ns: int = 0,
              keep: bool = True):
