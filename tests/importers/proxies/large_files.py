@@ -11,6 +11,17 @@ def make_caddyfile(pools, routes, sites=1):
     return "\n".join(lines)
 
 
+def make_nginx(pools, routes, sites=1):
+    lines = ["events {}", "http {"]
+    for pool in range(pools):
+        lines += [f"  upstream p{pool} {{", f"    server a{pool}:80;", f"    server b{pool}:80;", "  }"]
+    for site in range(sites):
+        lines += ["  server {", f"    server_name s{site}.example.com;"]
+        lines += [f"    location /r{route}/ {{ proxy_pass http://p{route % pools}; }}" for route in range(site, routes, sites)]
+        lines.append("  }")
+    return "\n".join([*lines, "}", ""])
+
+
 def make_envoy(pools, routes, sites=1):
     lines = ["static_resources:", "  listeners:", "  - filter_chains:", "    - filters:", "      - typed_config:"]
     lines += ["          route_config:", "            virtual_hosts:"]

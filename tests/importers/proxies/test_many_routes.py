@@ -1,4 +1,4 @@
-"""With Caddy and Envoy, neither a pool's report nor the choice of a route takes longer in a larger file."""
+"""With NGINX, Caddy and Envoy, neither a pool's report nor the choice of a route takes longer in a larger file."""
 
 import sys
 
@@ -7,7 +7,7 @@ import pytest
 from simulator.importers.proxies.log_routing import LogRouting
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.routing import Request
-from tests.importers.proxies.large_files import make_caddyfile, make_envoy
+from tests.importers.proxies.large_files import make_caddyfile, make_envoy, make_nginx
 
 
 def count_calls(action):
@@ -31,7 +31,7 @@ def measure(product, text):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("has_sites", [False, True])
-@pytest.mark.parametrize(("product", "make"), [("caddy", make_caddyfile), ("envoy", make_envoy)])
+@pytest.mark.parametrize(("product", "make"), [("nginx", make_nginx), ("caddy", make_caddyfile), ("envoy", make_envoy)])
 def test_the_work_does_not_grow_with_the_file(product, make, has_sites):
     small, large = (measure(product, make(pools, 2 * pools, pools if has_sites else 1)) for pools in (110, 330))
     assert large[0] < 1.5 * small[0]

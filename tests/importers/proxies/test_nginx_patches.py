@@ -104,6 +104,17 @@ def test_retries_reach_every_route_and_are_shown(name, tmp_path):
     assert sorted(list_added(document, config)) == sorted(added)
 
 
+@pytest.mark.parametrize(("last", "lines"), [("proxy_connect_timeout 1s;", 1), ("", 2), ("proxy_connect_timeout 1s; include a.conf;", 2)])
+def test_a_line_serves_the_whole_server_unless_any_of_many_other_locations_may_inherit_it(last, lines, tmp_path):
+    def import_beside(count):
+        settings = [*["proxy_connect_timeout 1s;"] * count, last]
+        return import_site(server="\n".join(f"location /{n} {{ proxy_pass http://blog; {own} }}" for n, own in enumerate(settings)))
+
+    document, setup = import_beside(300)
+    assert patch_file(document, fix_config(document, "connect timeout"), setup, tmp_path).count(b"250ms") == lines
+    assert len(document.proxy.directives) == len(import_beside(1)[0].proxy.directives)
+
+
 @pytest.mark.parametrize(("remedy", "is_copied"), [("connect timeout", False), ("attempt timeout", True)])
 def test_a_file_that_routes_share_changes_only_if_all_need_that(remedy, is_copied, tmp_path):
     site = "".join(f"location {path} {{\n  include shared.conf;\n  proxy_pass http://shop;\n}}\n" for path in ("/", "/b"))

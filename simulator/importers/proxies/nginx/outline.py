@@ -2,17 +2,15 @@
 
 A scenario stores it as directives, so that a patch can be planned for all routes without the file. The first is `routes N`, with
 the position of the simulated route. A block ends with `}`, a `*_pass` has its role, and `include …` is a file that was not read.
+outlining.py writes it, with only so many locations of other pools that it shows where a line would reach one.
 """
 
-from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from simulator.importers.proxies.nginx import vocabulary
-from simulator.importers.proxies.nginx.locations import Route
-from simulator.importers.proxies.nginx.syntax import MAX_DEPTH, Node
-from simulator.importers.proxies.redaction import OMITTED
-from simulator.importers.proxies.selection import Words
+from simulator.importers.proxies.nginx.syntax import MAX_DEPTH
 from simulator.scenarios.proxy_origin import Directive
 
 Value = tuple[str, ...]
@@ -29,10 +27,7 @@ DEFAULTS: dict[str, Value] = {
     "*_read_timeout": ("60s",),
     "*_timeout": ("10m",),
 }
-MAX_LENGTH = 1000
-
-_LOCATIONS_DRAWN = 200
-_END = ["}"]
+END = ["}"]
 
 
 class Pass(NamedTuple):
@@ -62,26 +57,6 @@ class Block:
             yield from block.walk()
 
 
-def draw_outline(top: list[Node], routes: Sequence[Route], simulated: Route, shared: Container[int], room: int) -> list[tuple[Node, Words]]:
-    """The outline's directives, each with its redacted words. Empty if a change to the simulated route concerns no other.
-
-    shared: the IDs of the blocks that pass to several pools. If the outline has more than `room` directives, only the first is returned.
-    """
-    roles = {id(route.node): SHARED if id(route.owner) in shared else SAME_POOL for route in routes} | {id(simulated.node): SIMULATED}
-    outermost = simulated.blocks[0] if simulated.blocks and simulated.blocks[0].name in ("http", "stream") else None
-    servers = {id(route.server) for route in routes}
-    nodes = [node for node in (outermost.block or [] if outermost else top) if node.name != "server" or id(node) in servers]
-    nodes = [_thin_out(node, routes) if node.name == "server" else node for node in nodes]
-    own = list(_draw(simulated.owner.block or [], roles)) if simulated.owner else []
-    around = [nodes, *(block.block or [] for block in simulated.blocks)]
-    has_unread = any(node.name == "include" for level in around for node in level)
-    if len(routes) == 1 and not has_unread and not any(words[-1] == OTHER_POOL for _, words in own):
-        return []
-    position = next(index for index, route in enumerate(routes) if route is simulated)
-    outline = [(simulated.node, ["routes", str(position)]), *_draw(nodes, roles)]
-    return outline if len(outline) <= min(room, MAX_LENGTH) else outline[:1]
-
-
 def find_position(directives: Sequence[Directive]) -> int | None:
     """Which of the pool's routes is simulated. None without an outline."""
     words = next((directive.words for directive in directives if directive.scope == "outline"), [""])
@@ -101,7 +76,7 @@ def read_blocks(directives: Sequence[Directive]) -> Block:
         if name in ("server_block", "location") and len(stack) <= MAX_DEPTH:
             stack[-1].blocks.append(Block(position))
             stack.append(stack[-1].blocks[-1])
-        elif [name] == _END and len(stack) > 1:
+        elif [name] == END and len(stack) > 1:
             stack.pop()
         elif name == "include":
             stack[-1].has_unread = True
@@ -138,33 +113,3 @@ def find_defaults(directives: Sequence[Directive]) -> dict[str, Value]:
     """What applies to a route without directives."""
     is_stream = any(directive.words == ["stream"] for directive in directives)
     return DEFAULTS | {CONDITIONS: ("on",)} if is_stream else DEFAULTS
-
-
-def _thin_out(server: Node, routes: Sequence[Route]) -> Node:
-    """In a large server, one location stands for those without a route to this pool, so that no line is written where they inherit it."""
-    nodes = server.block or []
-    if len(nodes) <= _LOCATIONS_DRAWN:
-        return server
-    own = {id(block) for route in routes for block in route.blocks}
-    others = [node for node in nodes if node.name == "location" and id(node) not in own]
-    if len(others) <= _LOCATIONS_DRAWN:
-        return server
-    passes = [replace(others[0], raw=[name], block=None) for name in sorted({route.node.name for route in routes})]
-    kept = [node for node in nodes if node.name != "location" or id(node) in own]
-    return replace(server, block=[*kept, replace(others[0], block=passes)])
-
-
-def _draw(nodes: list[Node], roles: Mapping[int, str]) -> Iterator[tuple[Node, Words]]:
-    for node in nodes:
-        if node.name in vocabulary.PASSES:
-            yield node, [node.name, roles.get(id(node), OTHER_POOL)]
-        elif node.name == "include":
-            yield node, ["include", OMITTED]
-        elif vocabulary.key([node.name]) in DEFAULTS:
-            yield node, vocabulary.redacted(node.name, node.arguments)
-        elif node.name in ("if", "limit_except"):  # they have the settings of their location
-            yield from _draw(node.block or [], roles)
-        elif node.name in ("server", "location") and (inner := list(_draw(node.block or [], roles))):
-            yield node, vocabulary.redact_header(node.name, node.arguments)
-            yield from inner
-            yield node, _END

@@ -15,7 +15,7 @@ from simulator.importers.proxies.nginx.includes import Includes
 from simulator.importers.proxies.nginx.levels import Levels
 from simulator.importers.proxies.nginx.locations import Route
 from simulator.importers.proxies.nginx.moving import Line, Mover
-from simulator.importers.proxies.nginx.outline import draw_outline
+from simulator.importers.proxies.nginx.outlining import Outliner
 from simulator.importers.proxies.nginx.pools import Pools, is_in_stream
 from simulator.importers.proxies.nginx.routing import Routing
 from simulator.importers.proxies.nginx.servers import DEFAULT_SOCKET, Socket, read_socket
@@ -45,6 +45,7 @@ class Configuration:
         self._names = dict.fromkeys([*self._upstreams, *self._routes])
         self._routing = Routing(self._top, nodes, self._pools)
         self._levels = Levels(self._top)
+        self._outliner = Outliner(self._top, self._pools.shared)
         self._mover = Mover(self._top)
         self._zones: dict[tuple[str, str], Node] = {}
         self._reusing: dict[Socket, Node] = {}
@@ -126,11 +127,10 @@ class Configuration:
         return not self._pools.is_certain(route), self._routing.find_kind(route, name), is_exact
 
     def _add_routes(self, selection: Selection, route: Route, routes: list[Route]) -> None:
-        shared = self._pools.shared
-        for node, words in draw_outline(self._top, routes, route, shared, MAX_DIRECTIVES - len(selection.directives)):
+        for node, words in self._outliner.list_lines(routes, route, MAX_DIRECTIVES - len(selection.directives)):
             _add(selection, "outline", node, words)
         selection.position = next(position for position, other in enumerate(routes) if other is route)
-        selection.routes = [self._select_route(other, id(other.owner) in shared) for other in routes]
+        selection.routes = [self._select_route(other, id(other.owner) in self._pools.shared) for other in routes]
 
     def _select_route(self, route: Route, is_shared: bool) -> Selection:
         """Only the innermost directive of each name."""
