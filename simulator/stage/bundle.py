@@ -18,7 +18,9 @@ STEPS = ((1, 1), (2, 1), (4, 1), (8, 1), (16, 1), (64, 1), (64, 8), (64, 64))
 LONGEST = 12_000_000
 """The hard limit in bytes for a block that exceeds the target size at every stride."""
 
-LEVEL = 9
+LEVEL = 6
+"""zlib's. Level 9 takes three to ten times as long for a block that is 1 % smaller."""
+
 LENGTH = 4
 
 

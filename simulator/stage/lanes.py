@@ -22,7 +22,7 @@ from simulator.stage.summary import has_history, stage_summary
 MAX_TRACE_BYTES = 200_000_000
 """The limit for the traces before they are sampled. It bounds memory and time for a run that would not fit into a file anyway."""
 ZLIB_LEVEL = 4
-"""The server's level 9 takes several times as long for a slightly smaller file."""
+"""The server's level takes twice as long for a slightly smaller file."""
 MAX_EXPLAINED_EVENTS = 50_000
 """Explanations need another simulation, so the file of a longer run has them only if it has a violation."""
 MAX_PROGRAM_EVENTS = {False: 20_000, True: 60_000}
