@@ -154,8 +154,7 @@ def _combine_pool(
             document = overridden(document, [pair for pair in options.pairs if re.match(r"(?:config\.)?sources[.=]", pair)])
         replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
         replayed = [check_routes(stored, document.proxy, setup) for stored in replayed] if document and not log else replayed
-        applied = dict(apply(setup, document.document() if document else None, next(iter(replayed), None)))
-        document = parse(applied if has_lanes else bare(applied))
+        document = parse(apply(setup, document.document() if document else None, next(iter(replayed), None), has_lanes))
     if document is None:
         raise InputError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
     document = with_stated_traffic(document, options.rate, options.service_time, None if log else options.workers)

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Any, Literal
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, GetPydanticSchema, JsonValue
 
 from simulator.engine.clock import MAX_NS
 
@@ -12,6 +12,8 @@ Prose = Annotated[str, Field(max_length=5000)]
 Label = Annotated[str, Field(min_length=1, max_length=40)]
 Sentence = Annotated[str, Field(min_length=1, max_length=400)]
 Points = Annotated[list[Annotated[str, Field(max_length=1000)]], Field(max_length=10)]
+UncheckedJson = Annotated[JsonValue, GetPydanticSchema(lambda _type, handler: handler(object))]
+"""To check a JsonValue, pydantic would call Python for each value in it whenever the document is read or written."""
 
 
 class Part(BaseModel):

@@ -2,15 +2,13 @@
 
 from typing import Annotated, Literal
 
-from pydantic import Field, GetPydanticSchema, JsonValue
+from pydantic import Field
 
-from simulator.scenarios.content import Part
+from simulator.scenarios.content import Part, UncheckedJson
 from simulator.scenarios.proxy_origin import Word
 
 MAX_POOLS = 1000
 MAX_CAUSE = 1000
-_Unchecked = Annotated[JsonValue, GetPydanticSchema(lambda _type, handler: handler(object))]
-"""To check a JsonValue, pydantic would call Python for each value in it whenever the document is read or written."""
 
 
 class Skipped(Part):
@@ -27,6 +25,6 @@ class Pools(Part):
     requests: the logged requests of this pool and then of the others. Empty without a log.
     """
 
-    others: list[dict[str, _Unchecked]] = Field(default_factory=list, max_length=MAX_POOLS - 1)
+    others: list[dict[str, UncheckedJson]] = Field(default_factory=list, max_length=MAX_POOLS - 1)
     requests: list[Annotated[int, Field(ge=0)]] = Field(default_factory=list, max_length=MAX_POOLS)
     skipped: list[Skipped] = Field(default_factory=list, max_length=MAX_POOLS)

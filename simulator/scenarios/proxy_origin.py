@@ -3,9 +3,9 @@
 from operator import not_
 from typing import Annotated, Literal
 
-from pydantic import Field, JsonValue
+from pydantic import Field
 
-from simulator.scenarios.content import Part
+from simulator.scenarios.content import Part, UncheckedJson
 
 MAX_DIRECTIVES = 1500
 MAX_FINDINGS = 300
@@ -89,7 +89,7 @@ class ProxyOrigin(Part):
     strategy: str = Field(max_length=150)
     directives: list[Directive] = Field(max_length=MAX_DIRECTIVES)
     report: list[Finding] = Field(max_length=MAX_FINDINGS)
-    options: dict[str, JsonValue]
+    options: dict[str, UncheckedJson]
     routes: list[StoredRoute] = Field(default_factory=list, max_length=100, exclude_if=not_)
     names: Names | None = Field(default=None, exclude_if=not_)
     guesses: dict[Fact, float] = Field(default_factory=dict, exclude_if=not_)

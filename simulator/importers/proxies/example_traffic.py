@@ -1,10 +1,11 @@
 """The scenario for a configuration that comes with neither a log nor a scenario."""
 
+from functools import lru_cache
+
 from simulator.engine.words import N_
-from simulator.importers.proxies.derivation import Json
 from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
 from simulator.scenarios.checked import checked
-from simulator.scenarios.document import FORMAT
+from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import PRODUCT_NAMES
 from simulator.scenarios.traffic_facts import Facts, guess_facts, write_facts
@@ -14,17 +15,9 @@ EXAMPLE_SERVERS = 10
 _MAX_GROUPS = 100
 
 
-def build_example(setup: ProxySetup) -> Json:
+def build_example(setup: ProxySetup) -> ScenarioDocument:
     """Equal servers, whatever their weights. `guess_traffic` adds the numbers once the file's limits are known."""
-    name = PRODUCT_NAMES[setup.product]
-    return {
-        "format": FORMAT,
-        "system": "load_balancer",
-        "title": {"en": f"{name} configuration", "zh-hans": f"{name} 配置"},
-        "duration_s": 120,
-        "warm_up_s": 10,
-        "config": {"servers": [{"count": len(setup.derive().servers) or EXAMPLE_SERVERS}], "sources": {"population": EXAMPLE_CLIENTS}},
-    }
+    return _build_pool(PRODUCT_NAMES[setup.product], len(setup.derive().servers) or EXAMPLE_SERVERS)
 
 
 def guess_traffic(config: Config) -> tuple[Config, Facts]:
@@ -38,3 +31,10 @@ def check_groups(count: int) -> None:
     if count > _MAX_GROUPS:
         sentence = N_("The servers form {count} groups of equal neighbours; the limit is {most}. Sort them by weight.")
         raise Mistake("file", Phrase(sentence, count=count, most=_MAX_GROUPS), status=413)
+
+
+@lru_cache(maxsize=32)  # most pools of a file have one of a few sizes
+def _build_pool(product: str, servers: int) -> ScenarioDocument:
+    title = {"en": f"{product} configuration", "zh-hans": f"{product} 配置"}
+    config = {"servers": [{"count": servers}], "sources": {"population": EXAMPLE_CLIENTS}}
+    return parse({"format": FORMAT, "system": "load_balancer", "title": title, "duration_s": 120, "warm_up_s": 10, "config": config})

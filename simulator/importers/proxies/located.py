@@ -1,5 +1,6 @@
 """A configuration that was parsed from joined files, with the places that its user knows."""
 
+from functools import cached_property
 from typing import TypeVar
 
 from simulator.importers.proxies.joined_files import Places, relocate_errors
@@ -34,7 +35,7 @@ class LocatedConfiguration:
 
     def list_routes(self) -> list[Route]:
         """All of them, in the order of the files."""
-        return [self._locate(route) for route in self._joined.list_routes()]
+        return self._routes
 
     def choose_route(self, request: Request) -> Choice:
         """As the proxy would."""
@@ -44,6 +45,10 @@ class LocatedConfiguration:
     def list_unevaluated(self) -> list[Unevaluated]:
         """The rules that can leave a choice open."""
         return [self._locate(rule) for rule in self._joined.list_unevaluated()]
+
+    @cached_property
+    def _routes(self) -> list[Route]:
+        return [self._locate(route) for route in self._joined.list_routes()]
 
     def _locate(self, rule: _Rule) -> _Rule:
         file, line = self._places.locate(rule.file, rule.line)

@@ -25,7 +25,12 @@ class RouteReader:
         relevant = [directive for directive in directives if directive.scope not in ("outline", "move")]
         self._shared = drop_servers(product, (directive for directive in relevant if not _is_of_route(product, directive)))
         self._known: dict[tuple[tuple[str, ...], ...], Settings] = {}
-        self.main = self.read([directive for directive in relevant if _is_of_route(product, directive)])
+        self._main = [directive for directive in relevant if _is_of_route(product, directive)]
+
+    @property
+    def main(self) -> Settings:
+        """Those of the main route. Raises Mistake."""
+        return self.read(self._main)
 
     def read(self, directives: Sequence[Directive]) -> Settings:
         """The settings of the route that has these directives. Raises Mistake."""

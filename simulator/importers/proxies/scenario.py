@@ -43,12 +43,13 @@ class Clients(NamedTuple):
     has_keys: bool
 
 
-def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: Recording | None = None) -> Json:
+def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: Recording | None = None, has_lanes: bool = True) -> Json:
     """A scenario for `parse` with the balancer side of `setup`. Without a scenario, the traffic is an example.
 
     recording: the one that the scenario replays, if any. Only then can its methods, durations and client hashes be used.
+    has_lanes: whether it suggests a comparison of the product's strategies.
     """
-    document = parse(dict(scenario) if scenario is not None else build_example(setup))
+    document = build_example(setup) if scenario is None else parse(dict(scenario))
     old = document.options
     if not isinstance(old, Config):
         raise Mistake(
@@ -77,7 +78,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     return bare(document.document()) | {
         "config": canonical,
         "actions": actions,
-        "compare": _lanes(setup, derived, new),
+        **({"compare": _lanes(setup, derived, new)} if has_lanes else {}),
         "proxy": record_routes(origin, setup, routes).model_dump(mode="json"),
     }
 
