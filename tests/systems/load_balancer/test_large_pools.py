@@ -26,7 +26,7 @@ def draw_pool(draw: random.Random, strategy: dict) -> dict:
         "service": {"law": "exponential", "mean_ms": 80},
         "sources": {"population": draw.choice([0, 300])},
         "balancers": {"count": draw.choice([1, 1, 2])},
-        "detection_ms": draw.choice([1, 200]),
+        "detection_ms": draw.choice([0, 200]),
         **drawn_resilience(draw),
     }
     for name in ("slow_start", "rate_limit", "breakers"):

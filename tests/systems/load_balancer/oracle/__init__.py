@@ -262,8 +262,8 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
     # Actions
 
     def _do_crash(self, index: int) -> None:
+        self._notice_later(index, True)  # without a detection time, the retries of its requests already avoid it
         self._stop(index, "down")
-        self._notice_later(index, True)
 
     def _do_remove(self, index: int) -> None:
         self._stop(index, "removed")
