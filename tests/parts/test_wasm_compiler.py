@@ -138,7 +138,7 @@ CASES = [(one, INT) for one in (integer_arithmetic, comparisons, draws, order_of
 @pytest.mark.parametrize("inlined_bytes", [0, 100_000])
 def test_results_equal_those_of_python(function, kind, inlined_bytes, monkeypatch):
     monkeypatch.setattr(compiler, "MAX_INLINED_BYTES", inlined_bytes)
-    monkeypatch.setattr(compiler, "_may_convert", lambda _function: True)  # as in a kernel
+    monkeypatch.setattr(compiler, "_is_kernel", lambda _function: True)  # as in a kernel
     run = compiled(function, kind, kind)
     for arguments in FLOATS if kind is FLOAT else INTEGERS:
         function(state := new_state(), *arguments)
@@ -160,6 +160,19 @@ def test_an_index_out_of_range_or_a_slice_with_gaps_traps(function, valid, inval
     with pytest.raises(IndexError):
         run(invalid)
     run(valid)
+
+
+def write_at_offset(s, offset):
+    s.ints[offset + 1] = 1
+
+
+def test_a_negative_sum_counts_from_the_end_only_in_a_strategy(monkeypatch):
+    assert compiled(write_at_offset, INT)(-2)[0][-1] == 1
+    monkeypatch.setattr(compiler, "_is_kernel", lambda _function: True)
+    run = compiled(write_at_offset, INT)
+    assert run(-1)[0][0] == 1
+    with pytest.raises(IndexError):
+        run(-2)
 
 
 def allocates(s):

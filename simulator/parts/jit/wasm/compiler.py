@@ -112,7 +112,8 @@ class Compiler:
         if self._rules:
             fold_rules(definition, function.__globals__, self._rules)
         body = Body(self._target, self._call)
-        statements = Statements(body, Expressions(function, body, self._call_method), types, _may_convert(function))
+        is_kernel = _is_kernel(function)
+        statements = Statements(body, Expressions(function, body, self._call_method, is_kernel), types, is_kernel)
         for name, argument in zip(function.__code__.co_varnames, unpacked(body.variable(parameters)), strict=False):
             statements.declare_parameter(name, argument)
         try:
@@ -137,10 +138,11 @@ class Compiler:
         return body.evaluate(returns, state.code, packed(integers).code, number.code, op.I32_WRAP, call)
 
 
-def _may_convert(function: FunctionType) -> bool:
-    """Numba gives each assignment a type, and this compiler each variable. Tests show that both agree for the kernels.
+def _is_kernel(function: FunctionType) -> bool:
+    """Whether the compiler may take the shortcuts that tests show to be right for the kernels, but not for a user's strategy.
 
-    A strategy could lose the low bits of an integer that shares a variable with a float, so there the types must match.
+    Numba gives each assignment a type, and this compiler each variable. A strategy could lose the low bits of an integer that shares a
+    variable with a float, so there the types must match. See `Expressions` for the other shortcut.
     """
     return function.__module__.startswith("simulator.") and ".strategies." not in function.__module__
 

@@ -10,7 +10,20 @@ from types import FunctionType
 from simulator.parts.jit.wasm import encoding as op
 from simulator.parts.jit.wasm import memory, support
 from simulator.parts.jit.wasm.operators import BUILT_IN, binary, unary
-from simulator.parts.jit.wasm.values import BOOL, Body, StateType, UnsupportedError, Value, cast, constant, known_truth, packed, unpacked
+from simulator.parts.jit.wasm.values import (
+    BOOL,
+    INT,
+    UINT,
+    Body,
+    StateType,
+    UnsupportedError,
+    Value,
+    cast,
+    constant,
+    known_truth,
+    packed,
+    unpacked,
+)
 
 CallMethod = Callable[[Body, Value, str, Sequence[Value]], Value]
 """Compiles `s.name(*arguments)`."""
@@ -18,12 +31,16 @@ _END_OF_SLICE = (1 << 63) - 1
 
 
 class Expressions:
-    """The expressions of one function. variables: its local names that have been assigned so far."""
+    """The expressions of one function. variables: its local names that have been assigned so far.
 
-    def __init__(self, function: FunctionType, body: Body, call_method: CallMethod) -> None:
+    is_kernel: it is no strategy. An index that is a sum is then an offset into a table, and a negative one is out of range.
+    """
+
+    def __init__(self, function: FunctionType, body: Body, call_method: CallMethod, is_kernel: bool) -> None:
         cells = zip(function.__code__.co_freevars, function.__closure__ or (), strict=True)
         self._globals = ChainMap({name: cell.cell_contents for name, cell in cells}, function.__globals__, vars(builtins))
         self._locals, self._body, self._call_method = function.__code__.co_varnames, body, call_method
+        self._is_kernel = is_kernel
         self.variables: dict[str, Value] = {}
 
     def value(self, node: ast.expr) -> Value:
@@ -102,7 +119,9 @@ class Expressions:
     def _index(self, node: ast.expr) -> Value | memory.Slice:
         if isinstance(node, ast.Slice) and node.step is None:
             return memory.Slice(self.value(node.lower or ast.Constant(0)), self.value(node.upper or ast.Constant(_END_OF_SLICE)))
-        return self.value(node)
+        index = self.value(node)
+        is_offset = self._is_kernel and isinstance(node, ast.BinOp) and isinstance(node.op, ast.Add) and index.type is INT
+        return cast(index, UINT) if is_offset else index  # allowing for a negative index would double the cost of an access
 
     def _item(self, items: Sequence[Value], position: Value) -> Value:
         if len(items) == 1:
