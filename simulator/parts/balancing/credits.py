@@ -9,7 +9,7 @@ J. Hershberger, Data structures for mobile data, SODA 1997).
 from math import inf
 
 from simulator.parts.balancing.changes import END, FIRST_ENTRY, clear_changes, note_change
-from simulator.parts.balancing.forest import FIRST_LEAF, HEIGHT, MAX_ROOTS, ROOTS, lay_out, needs_rebuild
+from simulator.parts.balancing.forest import FIRST_LEAF, HEIGHT, ROOTS, lay_out, needs_rebuild
 from simulator.parts.balancing.proxy_hashes import is_among
 from simulator.parts.balancing.signatures import Cells, Floats, Integers, Rows
 from simulator.parts.balancing.strategies import SHARED_CELLS
@@ -116,7 +116,7 @@ def rebuild(servers: Integers, count: int, in_flight: Integers, weight: Floats, 
         pass_turns_on(shared, node)
     for server in range(min(leaves, len(weight))):
         memory[server, SAVED_CREDIT] = shared[WIDTH * (leaves + server) + CREDIT]
-    leaves = lay_out(shared, servers[count - 1], MAX_ROOTS)
+    leaves = lay_out(shared, servers[count - 1])
     for server in range(leaves):
         leaf = WIDTH * (leaves + server)
         set_leaf(shared, leaf, inf, 1.0)

@@ -4,7 +4,7 @@ With r trees, the roots are the nodes r to 2r - 1, and the children of node i ar
 be as many trees as servers, each is a single leaf, and the index costs no more than a scan of the servers.
 """
 
-from simulator.parts.balancing.changes import have_all_changed, note_all_changed
+from simulator.parts.balancing.changes import IS_KEPT, have_all_changed, note_all_changed
 from simulator.parts.balancing.signatures import Cells, Integers
 
 ROOTS, HEIGHT, FIRST_LEAF = range(64, 67)
@@ -12,7 +12,7 @@ ROOTS, HEIGHT, FIRST_LEAF = range(64, 67)
 MAX_ROOTS = 16
 """About as many roots are scanned in the time of one more level."""
 CELLS_PER_SERVER = 20
-"""Enough for nodes of 8 cells in MAX_ROOTS trees (under 2.25 nodes per server), or of 3 cells in one tree (under 4)."""
+"""Enough for nodes of 8 cells: there are under 2.25 nodes per server."""
 
 
 def needs_rebuild(shared: Cells, servers: Integers, count: int) -> bool:
@@ -22,10 +22,13 @@ def needs_rebuild(shared: Cells, servers: Integers, count: int) -> bool:
     return have_all_changed(shared)
 
 
-def lay_out(shared: Cells, last_server: int, max_roots: int) -> int:
-    """Choose the lowest trees that have a leaf for each server up to the last. Returns the number of leaves."""
+def lay_out(shared: Cells, last_server: int) -> int:
+    """Choose the lowest trees that have a leaf for each server up to the last. Returns the number of leaves.
+
+    Without a change log the index is built for each request, and levels would only add work.
+    """
     height = 0
-    while last_server >> height >= max_roots:
+    while shared[IS_KEPT] and last_server >> height >= MAX_ROOTS:
         height += 1
     roots = (last_server >> height) + 1
     shared[ROOTS] = roots

@@ -2,7 +2,7 @@
 
 from simulator.engine.chance import uniform
 from simulator.parts.balancing.changes import END, FIRST_ENTRY, clear_changes
-from simulator.parts.balancing.forest import FIRST_LEAF, HEIGHT, MAX_ROOTS, ROOTS, lay_out, needs_rebuild
+from simulator.parts.balancing.forest import FIRST_LEAF, HEIGHT, ROOTS, lay_out, needs_rebuild
 from simulator.parts.balancing.proxy_hashes import is_among
 from simulator.parts.balancing.signatures import Cells, Floats, Integers
 from simulator.parts.balancing.strategies import SHARED_CELLS
@@ -61,7 +61,7 @@ def update_sums(servers: Integers, count: int, in_flight: Integers, weight: Floa
 
 def rebuild(servers: Integers, count: int, in_flight: Integers, weight: Floats, shared: Cells) -> None:
     """Build the forest from scratch."""
-    leaves = lay_out(shared, servers[count - 1], MAX_ROOTS)
+    leaves = lay_out(shared, servers[count - 1])
     for node in range(leaves, 2 * leaves):
         shared[WIDTH * node + WEIGHT] = shared[WIDTH * node + LOAD] = 0.0
     for i in range(count):
