@@ -1,5 +1,7 @@
 """A guessed number decides neither a verdict nor a fix."""
 
+from dataclasses import replace
+
 import pytest
 
 import distviz
@@ -9,6 +11,8 @@ from simulator.studies.fix.search.evidence import ORIGINAL, Evidence
 from simulator.studies.fix.tasks import SETUP, Measured
 from simulator.studies.fix.verdict.fixes import _summarise_harm
 from simulator.studies.fix.verdict.table import Entry, Sheet
+from simulator.studies.stress.balancer import timing
+from simulator.studies.stress.balancer.cells import Runner
 from simulator.studies.stress.exports.files import list_cells
 from simulator.studies.stress.exports.page import as_html
 from simulator.studies.stress.study import StressStudy
@@ -56,6 +60,22 @@ def test_a_test_that_depends_on_a_guess_neither_passes_nor_fails():
     assert (result.missing_fact.key, result.missing_fact.tests, result.rows[0].passes) == ("service_ms", ("slow",), "1 of 1")
     assert [cell["passed"] for cell in list_cells(result)] == [True, None]
     assert 'class="undecided"' in as_html(result)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("is_large", "is_stable", "screened"), [(False, True, {1, 2}), (True, True, {1}), (True, False, {1, 2, 3})])
+def test_one_seed_screens_an_extreme_only_if_its_run_is_large_and_stable(is_large, is_stable, screened, monkeypatch):
+    count, seen = Runner.count, set()
+
+    def note_seeds(runner, scenario, seeds):
+        seen.update(seeds)
+        return [replace(run, is_stable=is_stable) for run in count(runner, scenario, seeds)]
+
+    monkeypatch.setattr(Runner, "count", note_seeds)
+    if is_large:
+        monkeypatch.setattr(timing, "LARGE_RUN_REQUESTS", 100)
+    result = compute_own_row(import_pool("", ""), "none")
+    assert (seen, list_states(result)) == (screened, ["pass" if is_stable else "undecided"])
 
 
 @pytest.mark.slow

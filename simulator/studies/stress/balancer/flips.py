@@ -4,14 +4,16 @@ from collections.abc import Sequence
 
 from simulator.judges.objective import Objective
 from simulator.scenarios.document import ScenarioDocument
-from simulator.studies.stress.balancer.cells import passes_cell
+from simulator.studies.stress.balancer.cell_documents import CellScenario
+from simulator.studies.stress.balancer.cells import Runner, passes_cell
 from simulator.studies.stress.balancer.guesses import apply_extreme
 from simulator.studies.stress.balancer.plan import Details, build_scenario, list_extremes, rescale_slo
 from simulator.studies.stress.balancer.rows import get_strategy
 from simulator.studies.stress.balancer.runners import Runners
-from simulator.studies.stress.balancer.timing import MIN_SEEDS
+from simulator.studies.stress.balancer.timing import MIN_SEEDS, count_screening_seeds
 from simulator.studies.stress.guess_records import Extreme, Flip
 from simulator.studies.stress.suite import PlannedTest
+from simulator.systems.load_balancer.totals import Totals
 
 
 def find_flips(
@@ -26,10 +28,10 @@ def find_flips(
         varied, slo = vary(document, details, extreme)
         scenario = build_scenario(varied, slo, get_strategy(varied), test, victims)
         runner, objective = runners.start(slo, test), Objective.model_validate(slo["objective"])
-        runs = runner.count(scenario, seeds[:MIN_SEEDS])
+        runs = _screen(runner, scenario, seeds)
         if passes_cell(runner.add_up(runs), objective) == passes:
             continue
-        cell = runner.add_up([*runs, *runner.count(scenario, seeds[MIN_SEEDS:])])
+        cell = runner.add_up([*runs, *runner.count(scenario, seeds[len(runs) :])])
         if any(cell["counted"]) and passes_cell(cell, objective) != passes:
             flips.append(Flip(**extreme, share=sum(cell["harmed"]) / sum(cell["counted"])))
     return flips
@@ -39,3 +41,10 @@ def vary(document: ScenarioDocument, details: Details, extreme: Extreme) -> tupl
     """The scenario and the plan of a user who had stated that value."""
     varied = apply_extreme(document, extreme)
     return varied, rescale_slo(varied, details) if extreme["fact"] == "service_ms" else details
+
+
+def _screen(runner: Runner, scenario: CellScenario, seeds: Sequence[int]) -> list[Totals]:
+    """The runs of the first seeds. One unstable run decides nothing, however large it is."""
+    (first,) = runner.count(scenario, seeds[:1])
+    count = count_screening_seeds(first.sent) if first.is_stable else MIN_SEEDS
+    return [first, *runner.count(scenario, seeds[1:count])]

@@ -23,7 +23,14 @@ from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.routes import IDLE_MARGIN, PERCENTILE, PlannedRoute, plan_routes
 from simulator.studies.stress.balancer.rows import PlannedRow, Strategy, list_rows
 from simulator.studies.stress.balancer.shape import has_one_server
-from simulator.studies.stress.balancer.timing import MIN_SEEDS, ONE_SERVER_SEEDS, STEPS, STEPS_BEFORE, STEPS_DURING, choose_timing
+from simulator.studies.stress.balancer.timing import (
+    ONE_SERVER_SEEDS,
+    STEPS,
+    STEPS_BEFORE,
+    STEPS_DURING,
+    choose_timing,
+    count_screening_seeds,
+)
 from simulator.studies.stress.guess_records import Extreme, Guesses
 from simulator.studies.stress.plan import PlanOf
 from simulator.studies.stress.request import StressRequest
@@ -125,8 +132,9 @@ def plan_strategies(
     _check_custom_actions(document, details)
     if guesses := plan_guesses(document, inputs):
         details["guesses"] = guesses
-    runs_per_test = len(rows) * timing.seeds + len(list_extremes(details)) * MIN_SEEDS
-    requests = sum(count_requests(test, timing.fault_s) for test in tests) * runs_per_test
+    run_requests = [count_requests(test, timing.fault_s) for test in tests]
+    runs_per_test = len(rows) * timing.seeds + len(list_extremes(details)) * count_screening_seeds(min(run_requests))
+    requests = sum(run_requests) * runs_per_test
     given = request.model_dump(mode="json", exclude_unset=True)
     runs = len(tests) * runs_per_test
     return StrategiesPlan(subject="strategies", request=given, runs=runs, requests=requests, details=details)

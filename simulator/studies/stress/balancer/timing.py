@@ -23,6 +23,8 @@ MIN_REQUESTS = 2000
 """In a run. With fewer, 1 % of them would be mostly noise."""
 GUESSED_RUN_REQUESTS, GUESSED_CELL_REQUESTS = 12_000, 36_000
 """Guessed traffic is not worth large runs. A slow timeout stretches a run only to the first number, and seeds fill a cell to the second."""
+LARGE_RUN_REQUESTS = 100_000
+"""One such run has more requests than all seeds of a usual cell with guessed traffic."""
 
 
 class Timing(NamedTuple):
@@ -64,6 +66,11 @@ def choose_timing(
     fault_s = request.fault_s or shorten(wanted_s, limits.cell_requests / MIN_SEEDS / max(count_requests(wanted_s), 1))
     affordable = floor(min(limits.cell_requests, cell_requests) / max(count_requests(fault_s), 1))
     return Timing(fault_s, wanted_s, request.seeds or max(MIN_SEEDS, min(limits.seeds, affordable)))
+
+
+def count_screening_seeds(run_requests: float) -> int:
+    """How many runs of this size show that an extreme of a guess keeps a verdict."""
+    return 1 if run_requests >= LARGE_RUN_REQUESTS else MIN_SEEDS
 
 
 def shorten(fault_s: float, factor: float) -> float:
