@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime, timedelta
 from functools import partial
+from math import inf
 
 from billiard.common import terminate_handler_fired
 from celery.exceptions import SoftTimeLimitExceeded
@@ -134,8 +135,10 @@ class LeaseHeartbeat:
     lease, however long the job goes without calling.
     """
 
-    def __init__(self, extend: Callable[[datetime], object], defer: Callable[[], None] | None = None) -> None:
+    def __init__(self, extend: Callable[[datetime], object], defer: Callable[[], None] | None = None, writes: bool = True) -> None:
+        """writes: whether the computation stores anything before it ends. If not, only the first call checks the disk."""
         self._lease = notes.Lease(extend, defer)
+        self._disk_check_s = DISK_CHECK_S if writes else inf
         self._extend, self._every_s = extend, min(HEARTBEAT_S, settings.DISTVIZ_LEASE_S / 4)
         self._next = time.monotonic() + self._every_s
         self._next_disk_check = 0.0
@@ -151,7 +154,7 @@ class LeaseHeartbeat:
         limits.alive()
         now = time.monotonic()
         if now >= self._next_disk_check:
-            self._next_disk_check = now + DISK_CHECK_S
+            self._next_disk_check = now + self._disk_check_s
             space.check_running_work(self._renew_while_waiting)
         if now >= self._next:
             self._renew()

@@ -44,7 +44,7 @@ def release(chunk: Chunk, count: int) -> bool:
 
 def make_heartbeat(row: StudyRow, chunk: Chunk) -> LeaseHeartbeat:
     """Keeps the lease while the chunk is computed. It stops the work if the study has ended or another step has claimed the chunk."""
-    return LeaseHeartbeat(partial(_extend, row, chunk), partial(long_steps.defer_chunk, row, chunk))
+    return LeaseHeartbeat(partial(_extend, row, chunk), partial(long_steps.defer_chunk, row, chunk), writes=False)
 
 
 def choose_size(row: StudyRow) -> int:
