@@ -34,11 +34,13 @@ class Presence(bootsteps.StartStopStep):
 
     def start(self, consumer):
         """As soon as it is connected, and every few seconds from then on."""
+        from simulator.python_api.cores import usable_cores
         from simulator.runs.scheduling import workers
 
         name = f"{consumer.hostname}/{os.getpid()}"
-        workers.heartbeat(name)
-        consumer.timer.call_repeatedly(workers.EVERY_S, workers.heartbeat, (name,))
+        cores = min(consumer.controller.concurrency, usable_cores())
+        workers.heartbeat(name, cores)
+        consumer.timer.call_repeatedly(workers.EVERY_S, workers.heartbeat, (name, cores))
 
 
 app.steps["consumer"].add(Presence)

@@ -32,6 +32,15 @@ def test_worker_is_counted_once_until_heartbeat_expires(valkey, monkeypatch):
     assert announce.connection().zcard(workers.KEY) == 1, "whoever is gone is forgotten"
 
 
+@pytest.mark.parametrize(("cores", "chains"), [((), 4), ((2,), 2), ((2, 1), 3), ((3, 3), 4)])
+def test_a_study_has_no_more_chains_than_the_workers_have_cores(valkey, who, db, steps, django_capture_on_commit_callbacks, cores, chains):
+    for number, count in enumerate(cores):
+        workers.heartbeat(f"worker-{number}", count)
+    with django_capture_on_commit_callbacks(execute=True):
+        create_hunt(PROTOCOL, who, 10)
+    assert len(steps) == chains
+
+
 def test_queued_work_reports_worker_availability(valkey, who, db):
     hunt = create_hunt(PROTOCOL, who, 10, config=BUG)
     made = (create_run(DOCUMENT, who), hunt, create_experiment(DOCUMENT, who, WANTED))

@@ -49,7 +49,7 @@ def usage(pid: int) -> Usage:
         resident = int(listed.strip() or 0) * 1024
         return Usage(resident, resident, resident)
     try:
-        _size, resident, shared, _text, _unused, data, *_rest = map(int, (PROC / str(pid) / "statm").read_text().split())
+        _size, resident, shared, _text, _unused, data, *_rest = map(int, (PROC / f"{pid}/statm").read_bytes().split())
     except (OSError, ValueError):
         return Usage(0, 0, 0)
     page = resource.getpagesize()

@@ -13,6 +13,7 @@ from kombu.exceptions import OperationalError
 
 from simulator.runs.announce import connection, failed
 from simulator.runs.models import Experiment, Hunt, Run, State, StudyRow
+from simulator.runs.scheduling import workers
 
 RUN, HUNT, EXPERIMENT = "simulator.runs.simulate", "simulator.runs.hunt", "simulator.runs.experiment"
 PACE = "simulator.runs.pace"
@@ -54,6 +55,11 @@ def queue_again(task: str, *arguments: str | int) -> None:
     """Requeue a task with a delay. If the broker is down, the reconciler queues it once the lease expires."""
     with suppress(OperationalError):
         _send(task, arguments, countdown=AGAIN_S)
+
+
+def count_chains(row: StudyRow) -> int:
+    """The chains for a new stage. More than there are cores would end no sooner, and each process would prepare the study again."""
+    return int(min(CHAINS, row.stage_slots, workers.count_cores() or CHAINS))
 
 
 def queue_steps(row: StudyRow, generation: int, chains: int = CHAINS) -> None:

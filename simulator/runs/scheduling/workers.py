@@ -13,6 +13,9 @@ from simulator.runs.models import Run, State, StudyRow
 KEY = "distviz:workers"
 """A sorted set of worker names, scored by their last heartbeat on the Redis clock."""
 
+CORES = "distviz:cores"
+"""The same with one member for each job that a worker can compute at once."""
+
 EVERY_S = 2.0
 SPENT = "distviz:spent"
 """Total compute seconds of all workers, by task name."""
@@ -27,13 +30,15 @@ log = logging.getLogger(__name__)
 _known = [(0, float("-inf"))]
 
 
-def heartbeat(name: str) -> None:
-    """Record a heartbeat of the worker `name`."""
+def heartbeat(name: str, cores: int = 1) -> None:
+    """Record a heartbeat of the worker `name`, which computes on so many cores."""
     try:
         seconds, _micros = connection().time()
         with connection().pipeline() as pipe:
             pipe.zadd(KEY, {name: seconds})
-            pipe.zremrangebyscore(KEY, "-inf", seconds - TIMEOUT_S)
+            pipe.zadd(CORES, {f"{name}/{core}": seconds for core in range(cores)})
+            for key in (KEY, CORES):
+                pipe.zremrangebyscore(key, "-inf", seconds - TIMEOUT_S)
             pipe.execute()
     except redis.RedisError as error:
         log.info("could not send the worker heartbeat to Redis: %s", error)
@@ -45,14 +50,14 @@ def live_count() -> int:
     if silent():
         return 0
     if time.monotonic() - checked_at >= CACHE_S:
-        try:
-            seconds, _micros = connection().time()
-            count = int(connection().zcount(KEY, seconds - TIMEOUT_S, "+inf"))
-        except redis.RedisError:
-            failed()
-            count = 0
+        count = _count_live(KEY)
         _known[0] = count, time.monotonic()
     return count
+
+
+def count_cores() -> int:
+    """The number of jobs that the live workers can compute at once."""
+    return 0 if silent() else _count_live(CORES)
 
 
 def spend(task: str, seconds: float) -> None:
@@ -81,3 +86,12 @@ def unattended(row: Run | StudyRow) -> bool:
 def has_attendance_changed(row: Run) -> bool:
     """Whether the answer of `unattended` that is cached on `row` is out of date."""
     return "unattended" in row.__dict__ and row.__dict__["unattended"] != (live_count() == 0)
+
+
+def _count_live(key: str) -> int:
+    try:
+        seconds, _micros = connection().time()
+        return int(connection().zcount(key, seconds - TIMEOUT_S, "+inf"))
+    except redis.RedisError:
+        failed()
+        return 0

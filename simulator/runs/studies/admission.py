@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import asdict
-from functools import partial
 from typing import cast
 
 from django.db import IntegrityError, transaction
@@ -48,7 +47,7 @@ def admit(model: type[RowT], who: Who, attempt: Attempt | None, plan: Callable[[
             row.save(force_insert=True)
             stages.begin(store)
             row.save()
-            transaction.on_commit(partial(task_queue.queue_steps, row, row.generation, min(task_queue.CHAINS, row.stage_slots)))
+            transaction.on_commit(lambda: task_queue.queue_steps(row, row.generation, task_queue.count_chains(row)))
     except IntegrityError:  # the same request came twice at once
         if attempt and (earlier := attempt.earlier(model.objects)):
             return cast(RowT, earlier)

@@ -114,7 +114,7 @@ def add(store: AnyStore, chunk: Chunk, finished: Finished[object], seconds: floa
     if row.is_over_budget:
         raise Limit(State.BUDGET, Phrase(N_("Limit reached: {most:,} events."), most=row.budget_events))
     if ends_stage:
-        return min(CHAINS, row.stage_slots)
+        return task_queue.count_chains(row)
     return int(count < chunk.count or (has_chain and row.claimed < row.stage_slots))
 
 
