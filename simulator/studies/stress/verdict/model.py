@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Literal, cast
 
 from pydantic import JsonValue
@@ -210,4 +211,5 @@ class StressResult:
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, JsonValue]:
         """The result as JSON, by default in the active language."""
-        return {"format": FORMAT, **cast(dict[str, JsonValue], as_json(self, translate))}
+        remembering = cache(translate)  # the cells have the same few templates
+        return {"format": FORMAT, **cast(dict[str, JsonValue], as_json(self, remembering))}
