@@ -13,14 +13,16 @@ import tempfile
 import time
 from collections import Counter
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from statistics import median
+from statistics import fmean, median
 from typing import NamedTuple
 
 import psutil
 
 import distviz
+from simulator.python_api.cores import usable_cores
 from simulator.python_api.remote_client import Client
 from simulator.python_api.remote_recordings import upload_recordings
 from simulator.python_api.scenarios import find_recordings, load_scenario, variable
@@ -41,6 +43,7 @@ HUGE = {"servers": 1000, "rate_per_s": 14_000, "service_ms": 50}
 DIAGRAM = Path(__file__).with_name("_web_shop.json")
 """The template "Web shop", which only the browser can build."""
 FIRST_SEEDS = (101, 201, 301, 401)
+OVERHEAD_SEEDS = range(101, 801, 100)
 
 
 class Case(NamedTuple):
@@ -84,17 +87,27 @@ def main() -> None:
 
 
 def measure_overhead() -> None:
-    """The server and the warm process take turns, with the same seeds. The first turn warms both up."""
-    with _serve() as stack, _release.converse(_release.CURRENT, Path(_stress_worker.__file__)) as warm:
+    """The server and the warm processes take turns, with the same seeds. The first turn warms them up.
+
+    The same work takes more CPU time while other cores are busy, because they share caches or a physical core. So the target is
+    checked against warm processes that keep as many cores busy as the server does. Each computes the whole table, and their mean counts.
+    """
+    with _serve() as stack, ExitStack() as started, ThreadPoolExecutor() as threads:
         visitor = Visitor(stack)
         document, turns = _upload_sample(visitor), []
-        for first_seed in FIRST_SEEDS:
+        _measure(visitor, {"document": document})  # the worker has all its processes afterwards
+        cores, script = min(len(stack.pool()), usable_cores()), Path(_stress_worker.__file__)
+        alone, *warm = (started.enter_context(_release.converse(_release.CURRENT, script)) for _process in range(1 + cores))
+        for first_seed in OVERHEAD_SEEDS:
             served = _measure(visitor, {"document": document, "first_seed": first_seed})
-            warm_s, _shares = warm("table", first_seed)
-            turns.append((served.cpu_s, warm_s, served.elapsed_s))
-    served_s, warm_s, elapsed_s = map(median, zip(*turns[1:], strict=True))
-    times = f"{served_s:.2f} CPU-s in {elapsed_s:.1f} s, against {warm_s:.2f} CPU-s in a warm process"
-    print(f"The sample through the server: {times}: {served_s / warm_s:.2f} times (target: 1.25)", flush=True)
+            computing = [threads.submit(process, "table", first_seed) for process in warm]
+            beside_s = fmean(future.result()[0] for future in computing)
+            alone_s, _shares = alone("table", first_seed)
+            turns.append((served.cpu_s, served.first_s, served.elapsed_s, beside_s, alone_s))
+    served_s, first_s, elapsed_s, beside_s, alone_s = map(median, zip(*turns[1:], strict=True))
+    print(f"The sample through the server: {served_s:.2f} CPU-s; first cells after {first_s:.1f} s, verdict after {elapsed_s:.1f} s")
+    print(f"  a warm process with {cores} cores busy: {beside_s:.2f} CPU-s; {served_s / beside_s:.2f} times (target: 1.25)")
+    print(f"  a warm process alone: {alone_s:.2f} CPU-s; {served_s / alone_s:.2f} times", flush=True)
 
 
 def measure_fairness() -> None:
