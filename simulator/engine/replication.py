@@ -12,7 +12,7 @@ class Order:
     warm_ns: requests sent before it do not count. actions: engine Actions in order of time. inputs: recordings by key.
     beat: called now and then; it may raise to end the replication. objective: what its clients are promised, or None.
     levels_only: nobody looks at anything but the levels, so nothing else need be measured. late_ns: the age at which an open request is overdue.
-    class_late_ns: the same for each request class, where they differ.
+    class_late_ns: the same for each request class, where they differ. calm_ns: until then, related orders are likely to have no action either.
     """
 
     duration_ns: int
@@ -25,6 +25,7 @@ class Order:
     levels_only: bool = False
     late_ns: int | None = None
     class_late_ns: tuple[int, ...] = ()
+    calm_ns: int = 0
 
 
 @dataclass(frozen=True, slots=True)

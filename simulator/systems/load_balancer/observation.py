@@ -44,9 +44,8 @@ class Observation:
 
 def observe(config: Config, seed: int, order: Order, watched: Sequence[int]) -> Observation:
     """Run `order`, which needs `late_ns`. watched: indices of servers."""
-    script = ScriptedRun(config, seed, order)
+    script = ScriptedRun(config, seed, order, is_observed=True)
     run = script.run
-    run.cells["counts_late"] = run.recorder.keeps_rows = True
     script.advance_to_end()
     load = _measure_load(run)  # before the graceful stop
     totals, rows = script.finish(), run.recorder.rows(len(run.state.nodes))

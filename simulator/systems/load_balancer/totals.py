@@ -3,6 +3,7 @@
 from collections import deque
 from collections.abc import Iterable
 from dataclasses import dataclass
+from math import ceil
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.replication import Order
@@ -10,6 +11,7 @@ from simulator.engine.simulation import Plan
 from simulator.judges import load
 from simulator.judges.tail import Tail
 from simulator.systems.load_balancer import graceful_stop
+from simulator.systems.load_balancer.checkpoints import skip_calm_start
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.workload import group_classes
 from simulator.systems.load_balancer.judgement import verdict
@@ -46,16 +48,12 @@ class Totals:
 class ScriptedRun:
     """A run of an order, which needs `late_ns`. Its requests are exactly those of an ordinary run.
 
-    has_skipped: an action was refused, for instance because an autoscaler had removed its server.
+    is_observed: it keeps whole samples, which locate the late requests. has_skipped: an action was refused, for instance because
+    an autoscaler had removed its server.
     """
 
-    def __init__(self, config: Config, seed: int, order: Order) -> None:
-        sample_ns = -(-order.duration_ns // order.samples)
-        plan = Plan(order.duration_ns, order.duration_ns, sample_ns)
-        self.run = LoadBalancer(config, seed, plan, order.inputs, {"warm_up_ns": order.warm_ns}, False)
-        self.run.is_traced = False
-        self.run.cells["late"] = self.run.state.kinds["late"] = order.late_ns
-        self.run.state.kinds["late"][: len(order.class_late_ns)] = order.class_late_ns
+    def __init__(self, config: Config, seed: int, order: Order, is_observed: bool = False) -> None:
+        self.run = skip_calm_start(config, seed, order, is_observed, _start_run)
         self.has_skipped = False
         self._order, self._waiting = order, deque(order.actions)
         self._grace_ns, self.run.grace_ns = self.run.grace_ns, 0  # the stability is judged before the graceful stop
@@ -63,7 +61,7 @@ class ScriptedRun:
     def advance_to_end(self) -> None:
         """The kernel is interrupted only for the actions, and to show that the run is alive."""
         run = self.run
-        for until_ns in _list_beats(self._order.duration_ns, run.expected):
+        for until_ns in _list_beats(run, self._order.duration_ns):
             while self._waiting and self._waiting[0].at_ns < until_ns:
                 self._try_action(self._waiting.popleft())
             run.advance(until_ns)
@@ -108,6 +106,22 @@ def count_totals(config: Config, seed: int, order: Order) -> Totals:
     return totals
 
 
-def _list_beats(duration_ns: int, requests: float) -> Iterable[int]:
-    beats = 1 + int(requests // REQUESTS_PER_BEAT)
-    return (duration_ns * beat // beats for beat in range(1, beats + 1))
+def _start_run(config: Config, seed: int, order: Order, is_observed: bool, until_ns: int) -> LoadBalancer:
+    sample_ns = -(-order.duration_ns // order.samples)
+    plan = Plan(order.duration_ns, order.duration_ns, sample_ns)
+    run = LoadBalancer(config, seed, plan, order.inputs, {"warm_up_ns": order.warm_ns}, False)
+    run.is_traced = False
+    run.cells["counts_late"] = run.recorder.keeps_rows = is_observed
+    run.cells["late"] = run.state.kinds["late"] = order.late_ns
+    run.state.kinds["late"][: len(order.class_late_ns)] = order.class_late_ns
+    for beat_ns in _list_beats(run, until_ns):
+        run.advance(beat_ns)
+        order.beat()
+    return run
+
+
+def _list_beats(run: LoadBalancer, until_ns: int) -> Iterable[int]:
+    from_ns, span_ns = run.now_ns, until_ns - run.now_ns
+    requests = 1 + run.expected * span_ns / run.cut.duration_ns
+    beats = ceil(requests / REQUESTS_PER_BEAT) if span_ns else 0
+    return (from_ns + span_ns * beat // beats for beat in range(1, beats + 1))

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from statistics import fmean
 from typing import NotRequired, TypedDict
 
@@ -21,7 +22,7 @@ from simulator.studies.stress.balancer.faults import choose_late_ms
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import CALM, Details
 from simulator.studies.stress.balancer.routes import PlannedRoute, RouteTotals, add_up_route, list_class_limits_ns, list_missed
-from simulator.studies.stress.balancer.timing import STEPS
+from simulator.studies.stress.balancer.timing import STEPS, STEPS_BEFORE
 from simulator.studies.stress.guess_records import Flip
 from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.study import Beat
@@ -147,9 +148,11 @@ class Runner:
         """One at a time, because the traffic of a seed may be large."""
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
         times = document.duration_ns, document.warm_up_ns, _count_steps(document, self._steps)
+        # A standard fault begins then, give or take the rounding of seconds.
+        calm_ns = document.warm_up_ns + (document.duration_ns - document.warm_up_ns) * STEPS_BEFORE // STEPS - MS
+        order = Order(*times, actions, beat=self._beat, late_ns=self._late_ns, class_late_ns=self._class_late_ns, calm_ns=max(0, calm_ns))
         for seed in seeds:
-            inputs = replayed(document, self._inputs, seed, actions)
-            yield seed, Order(*times, actions, inputs, self._beat, late_ns=self._late_ns, class_late_ns=self._class_late_ns)
+            yield seed, replace(order, inputs=replayed(document, self._inputs, seed, actions))
 
     def _count_cost(self, runs: Sequence[Totals]) -> None:
         self.events += sum(run.events for run in runs)
