@@ -22,6 +22,9 @@ def sorted_by(count: int, preds: Sequence[int]) -> tuple[list[int], list[int]]:
         done >>= 1
         if done & 1:
             continue
+        if preds[start].bit_length() <= start:  # as for most: nothing after it must come first
+            order.append(start)
+            continue
         stack, waiting = [0], 1
         while stack:
             here = stack[-1]

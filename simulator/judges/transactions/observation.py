@@ -113,16 +113,10 @@ class _Walk:
     def _of_others(self, key: Key, step: Step, elements: list[Name]) -> list[Name] | None:
         """The part of a read that other transactions wrote; None if it saw only its own write. Records internal inconsistencies."""
         own, before = self.own.get(key.name), self.first.get(key.name)
-        text = str(named(step.value))
-        values: dict[str, object] = {
-            "who": self.observed.name_of(self.index),
-            "key": key.name,
-            "value": text if len(text) <= LONG else "[…" + text[-LONG:],
-        }
         if own and elements[-len(own) :] != own:
             self.observed.unseen.append((self.index, key.name))
             template = N_("{who} read {value} from {key}, which does not reflect its own earlier write.")
-            self.observed.note("internal", template, values, (self.index,))
+            self._note_internal(template, key, step)
             return elements
         if own and not key.is_list:
             return None
@@ -131,5 +125,14 @@ class _Walk:
             template = N_("{who} read {key} twice, and the second read returned a different value: {value}.")
             if own:
                 template = N_("{who} read {key} twice, and its own appends do not explain the second result: {value}.")
-            self.observed.note("internal", template, values, (self.index,))
+            self._note_internal(template, key, step)
         return current
+
+    def _note_internal(self, template: str, key: Key, step: Step) -> None:
+        text = str(named(step.value))
+        values: dict[str, object] = {
+            "who": self.observed.name_of(self.index),
+            "key": key.name,
+            "value": text if len(text) <= LONG else "[…" + text[-LONG:],
+        }
+        self.observed.note("internal", template, values, (self.index,))
