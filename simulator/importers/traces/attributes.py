@@ -4,13 +4,14 @@ import re
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import lru_cache
+from typing import NamedTuple
 from zlib import crc32
 
 from simulator.importers.diagram.kinds import ComponentKind, kind_by_name, kind_of
 from simulator.importers.encoding import storable
 from simulator.importers.traces.fields import scalar
 from simulator.importers.traces.options import MIN_SAMPLING_RATE
-from simulator.importers.traces.span import Origin, Peer, Span, SpanKind
+from simulator.importers.traces.span import Origin, Peer, SpanKind
 
 _FAILED = ("error", "otel.status_code", "status.code")
 _STATUS = ("http.status_code", "http.response.status_code")
@@ -59,26 +60,48 @@ _KINDS: dict[str, SpanKind] = {
     "5": "consumer",
 }
 
+Stated = tuple[str, Peer | None, float, str, Origin, int]
+"""The fields of a Span from `route` on."""
+_Names = tuple[str, ...]
 
-def with_attributes(span: Span, tags: Mapping[str, object], process: Origin, trace_state: object = "") -> Span:
-    """`span` with what its attributes {name: value} state."""
-    port = _first(tags, _PORT) if span.kind == "server" else ""
-    statement_or_url = "".join([scalar(tags[name]) for name in _SUBJECT if name in tags])
-    return span._replace(
-        failed=span.failed or _failed(tags),
-        route=_route(tags, _ROUTE),
-        peer=_peer(tags) if span.kind in ("client", "producer") else None,
-        sampling=_sampling(tags, trace_state),
-        template=_route(tags, _TEMPLATE),
-        origin=_shared(process._replace(port=port)) if port else process,
-        subject=crc32(statement_or_url.encode(errors="replace")),
+
+class _Present(NamedTuple):
+    """The names of each group that a span has."""
+
+    route: _Names
+    template: _Names
+    port: _Names
+    subject: _Names
+    sampling: _Names
+    systems: _Names
+    queries: _Names
+    named: _Names
+
+
+def read_attributes(kind: SpanKind, tags: Mapping[str, object], process: Origin, trace_state: object = "") -> Stated:
+    """What the attributes {name: value} of a span state."""
+    present = _find_present(tuple(tags))
+    port = _first(tags, present.port) if kind == "server" else ""
+    statement_or_url = "".join([scalar(tags[name]) for name in present.subject])
+    return (
+        _path_of(_first(tags, present.route)),
+        _peer(tags, present) if kind in ("client", "producer") else None,
+        _sampling(tags, trace_state) if trace_state or present.sampling else 0.0,
+        _path_of(_first(tags, present.template)),
+        _at_port(process, port) if port else process,
+        crc32(statement_or_url.encode(errors="replace")),
     )
+
+
+@lru_cache(maxsize=1000)
+def _find_present(names: _Names) -> _Present:
+    """An export has few combinations of names, and each has few of those that are known."""
+    known = _ROUTE, _TEMPLATE, _PORT, _SUBJECT, _SAMPLING, _SYSTEMS, _QUERIES, _NAMED
+    return _Present(*(tuple(name for name in group if name in names) for group in known))
 
 
 def _sampling(tags: Mapping[str, object], trace_state: object) -> float:
     """The sampling probability in a tracestate or in Jaeger's sampler tags; 0 if there is none, as with a rate-limiting sampler."""
-    if not trace_state and tags.keys().isdisjoint(_SAMPLING):
-        return 0.0
     probability, sampler = 0.0, scalar(tags.get("sampler.type")).lower()
     if match := _THRESHOLD.search(scalar(trace_state or tags.get("w3c.tracestate"))):
         probability = 1 - int(match[1], 16) / 16 ** len(match[1]) if match[1] else 0.5 ** int(match[2])
@@ -97,12 +120,12 @@ def process_of(resource: Mapping[str, object]) -> Origin:
 @lru_cache(maxsize=1000)
 def _name_process(host: str, language: str, *names: str) -> Origin:
     is_single_core = any(names) and language in _SINGLE_CORE  # without a name, it may be several processes
-    return _shared(Origin(" ".join(filter(None, (host, *names))), host, is_single_core=is_single_core))
+    return Origin(" ".join(filter(None, (host, *names))), host, is_single_core=is_single_core)
 
 
 @lru_cache(maxsize=10_000)
-def _shared(found: Origin) -> Origin:
-    return found
+def _at_port(process: Origin, port: str) -> Origin:
+    return process._replace(port=port)
 
 
 def span_kind(value: object) -> SpanKind:
@@ -110,7 +133,8 @@ def span_kind(value: object) -> SpanKind:
     return _KINDS.get(str(value).lower().removeprefix("span_kind_").removesuffix(".0"), "internal")
 
 
-def _failed(tags: Mapping[str, object]) -> bool:
+def has_failed(tags: Mapping[str, object]) -> bool:
+    """Whether the attributes of a span state an error."""
     for name in _FAILED:
         if name in tags and str(tags[name]).lower() not in ("false", "unset", "ok", "0", "1"):
             return True
@@ -124,22 +148,19 @@ def _first(tags: Mapping[str, object], names: tuple[str, ...]) -> str:
     return ""
 
 
-def _route(tags: Mapping[str, object], names: tuple[str, ...]) -> str:
-    return _path_of(_first(tags, names))
-
-
 @lru_cache(maxsize=10_000)
 def _path_of(url: str) -> str:
     path = _PATH.match(url)
     return path[1] if path else ""
 
 
-def _peer(tags: Mapping[str, object]) -> Peer | None:
+def _peer(tags: Mapping[str, object], present: _Present) -> Peer | None:
     """The peer, by host name or else by system: a database reached by IP address is called "postgresql"."""
-    system, kind = next(((scalar(tags[name]), kind) for name, kind in _SYSTEMS.items() if tags.get(name)), ("", None))
-    if not system and not _QUERIES.keys().isdisjoint(tags):
-        system, kind = next(system for name, system in _QUERIES.items() if name in tags), "store"
-    return _choose_peer(system, kind, tuple([(key, scalar(tags[key])) for key in _NAMED if key in tags]))
+    stated = [(scalar(tags[name]), _SYSTEMS[name]) for name in present.systems if tags[name]]
+    system, kind = stated[0] if stated else ("", None)
+    if not system and present.queries:
+        system, kind = _QUERIES[present.queries[0]], "store"
+    return _choose_peer(system, kind, tuple([(key, scalar(tags[key])) for key in present.named]))
 
 
 @lru_cache(maxsize=1000)

@@ -10,6 +10,7 @@ from simulator.engine.words import N_
 from simulator.importers.traces.fields import dictionaries
 from simulator.importers.traces.limits import bounded_json, check_documents
 from simulator.importers.traces.unread import Inventory
+from simulator.importers.traces.zipkin import is_version_1
 from simulator.scenarios.mistake import Mistake, Phrase
 
 _BETWEEN = re.compile(r"(?>[\s,;]++|(?:```|//|#)[^\n]*+)*+")
@@ -105,9 +106,7 @@ def _pruned(inventory: Inventory, found: dict[str, object]) -> dict[str, object]
 
 
 def _prune_zipkin(inventory: Inventory, span: dict[str, object]) -> None:
-    """Version 1 has its attributes in binaryAnnotations, and its times in annotations with an endpoint."""
-    is_version_1 = "binaryAnnotations" in span or any("endpoint" in annotation for annotation in dictionaries(span.get("annotations")))
-    inventory.add_span({name: value for name, value in span.items() if name != "annotations"} if is_version_1 else span)
+    inventory.add_span({name: value for name, value in span.items() if name != "annotations"} if is_version_1(span) else span)
     if "binaryAnnotations" in span:
         tags = [tag for tag in dictionaries(span["binaryAnnotations"]) if isinstance(tag.get("key"), str)]
         kept = inventory.kept({str(tag["key"]): tag.get("value") for tag in tags})

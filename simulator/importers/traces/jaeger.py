@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import process_of, span_kind, with_attributes
+from simulator.importers.traces.attributes import has_failed, process_of, read_attributes, span_kind
 from simulator.importers.traces.fields import (
     dictionaries,
     dictionary,
@@ -48,8 +48,8 @@ def _span(data: dict[str, object], process: dict[str, object]) -> Span:
     kind, trace = span_kind(tags.get("span.kind")), _id(data, "trace")
     parent, links = _references(data, trace)
     service, operation = name(process.get("serviceName")) or "unknown", name(data.get("operationName"))
-    found = Span(trace, _id(data, "span"), parent, service, operation, kind, *interval(start, duration), links=links)
-    return with_attributes(found, tags, process_of(dictionary(process.get("tags"))))
+    stated = read_attributes(kind, tags, process_of(dictionary(process.get("tags"))))
+    return Span(trace, _id(data, "span"), parent, service, operation, kind, *interval(start, duration), has_failed(tags), links, *stated)
 
 
 def _id(data: dict[str, object], of: str) -> str:

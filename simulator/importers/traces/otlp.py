@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import process_of, span_kind, with_attributes
+from simulator.importers.traces.attributes import has_failed, process_of, read_attributes, span_kind
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Origin, Span
 
@@ -29,15 +29,16 @@ def _span(data: dict[str, object], service: str, process: Origin) -> Span:
     start, end = nanoseconds(data.get("startTimeUnixNano"), 1), nanoseconds(data.get("endTimeUnixNano"), 1)
     failed = str(dictionary(data.get("status")).get("code")) in ("2", "2.0", "STATUS_CODE_ERROR")
     links = tuple((hexadecimal(link.get("traceId")), hexadecimal(link.get("spanId"))) for link in dictionaries(data.get("links")))
-    span = Span(
+    kind, tags = span_kind(data.get("kind")), dictionary(data.get("attributes"))
+    return Span(
         hexadecimal(data.get("traceId")),
         hexadecimal(data.get("spanId")),
         hexadecimal(data.get("parentSpanId")),
         service,
         name(data.get("name")),
-        span_kind(data.get("kind")),
+        kind,
         *interval(start, (end or 0) - (start or 0)),
-        failed,
+        failed or has_failed(tags),
         links,
+        *read_attributes(kind, tags, process, data.get("traceState")),
     )
-    return with_attributes(span, dictionary(data.get("attributes")), process, data.get("traceState"))

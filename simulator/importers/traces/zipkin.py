@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import process_of, span_kind, with_attributes
+from simulator.importers.traces.attributes import has_failed, process_of, read_attributes, span_kind
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Span, SpanKind
 
@@ -21,9 +21,16 @@ def is_span(data: dict[str, object]) -> bool:
     return "traceId" in data and "id" in data
 
 
+def is_version_1(data: dict[str, object]) -> bool:
+    """Version 1 has its attributes in binaryAnnotations, and its times in annotations with an endpoint."""
+    if "binaryAnnotations" in data:
+        return True
+    return "annotations" in data and any("endpoint" in annotation for annotation in dictionaries(data["annotations"]))
+
+
 def span(data: dict[str, object]) -> Iterator[Span]:
     """Read a span. A v1 record that holds both sides of a call yields two."""
-    if "binaryAnnotations" in data or any("endpoint" in annotation for annotation in dictionaries(data.get("annotations"))):
+    if is_version_1(data):
         yield from _version_1(data)
     else:
         tags = dictionary(data.get("tags"))
@@ -67,6 +74,6 @@ def _span(
     duration: int | None,
 ) -> Span:
     service, operation = name(local.get("serviceName")) or "unknown", name(data.get("name"))
-    trace, own_id, parent = map(hexadecimal, map(data.get, ("traceId", "id", "parentId")))
-    found = Span(trace, own_id, parent, service, operation, kind, *interval(start, duration))
-    return with_attributes(found, {"peer.service": remote.get("serviceName")} | tags, process_of(local | tags))
+    trace, own_id, parent = hexadecimal(data.get("traceId")), hexadecimal(data.get("id")), hexadecimal(data.get("parentId"))
+    stated = read_attributes(kind, {"peer.service": remote.get("serviceName")} | tags, process_of(local | tags))
+    return Span(trace, own_id, parent, service, operation, kind, *interval(start, duration), has_failed(tags), (), *stated)

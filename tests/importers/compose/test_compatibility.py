@@ -5,7 +5,8 @@ from io import BytesIO
 import pytest
 
 from simulator.importers.compose import read_compose
-from simulator.importers.traces.attributes import READ, _peer
+from simulator.importers.traces.attributes import READ, read_attributes
+from simulator.importers.traces.span import Origin
 from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported
 
@@ -90,4 +91,4 @@ def test_a_traefik_label_without_a_proxy_or_a_rule_is_reported_as_not_imported()
 
 def test_a_span_names_its_peer_by_the_current_attribute():
     tags = {"service.peer.name": "orders-db", "db.system": "postgresql"}
-    assert tags.keys() <= READ and _peer(tags).name == "orders-db"
+    assert tags.keys() <= READ and read_attributes("client", tags, Origin())[1].name == "orders-db"
