@@ -4,9 +4,10 @@ import re
 from io import BytesIO
 from typing import BinaryIO, Literal, NamedTuple
 
-from simulator.importers import archives, otlp_wire, proxies, trace_signs
+from simulator.importers import archives, otlp_wire, proxy_signs, trace_signs
 from simulator.importers.compression import peek
-from simulator.importers.logs.lines import CHUNK, decode_head
+from simulator.importers.decoding import CHUNK, decode_head
+from simulator.importers.deferred import proxies
 from simulator.importers.unsupported import KINDS, unsupported_kind
 from simulator.importers.workload_kinds import WORKLOADS
 from simulator.scenarios.mistake import Mistake
@@ -48,11 +49,12 @@ def kind_of_member(content: bytes) -> Kind | None:
 
 def is_proxy_config(file: BinaryIO, filename: str) -> bool:
     """Whether the file configures a supported proxy. Manifests that deploy such a configuration do not count."""
-    if archives.is_archive(file) or not proxies.product_of(file, filename):
+    if archives.is_archive(file):
         return False
     head = _head(file)
     kind = _kind_of_head(head)
-    return kind != "traces" and not (kind == "kubernetes" and _WORKLOAD.search(head.text))
+    is_other = kind == "traces" or (kind == "kubernetes" and _WORKLOAD.search(head.text))
+    return not is_other and bool(proxy_signs.product_of(file, filename))
 
 
 def is_proxy_archive(file: BinaryIO) -> bool:

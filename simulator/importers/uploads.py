@@ -5,8 +5,6 @@ from typing import BinaryIO
 
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
-from simulator.importers.compose import scenario_of_compose
-from simulator.importers.deployments import read_deployment
 from simulator.importers.detection import Kind, supported_kind
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.traces import calibrated_scenario, call_graph, read_traces
@@ -64,6 +62,9 @@ def _of_traces(
 def _of_deployment(
     file: BinaryIO, kind: Kind, name: str, cores: Cores, rate_per_s: float | None
 ) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+    from simulator.importers.compose import scenario_of_compose  # traces do not need these readers, or YAML
+    from simulator.importers.deployments import read_deployment
+
     if rate_per_s is not None and not MIN_RATE_PER_S <= rate_per_s <= MAX_RATE_PER_S:
         raise Mistake("rate", N_("The load must be from 0.001 to 10,000,000 requests per second."))
     composition = read_deployment(file, kind, name)

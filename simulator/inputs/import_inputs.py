@@ -11,7 +11,7 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import BinaryIO
 
-from simulator.importers import archives, deployments
+from simulator.importers import archives
 from simulator.importers.detection import kind_of_file
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.inputs.architectures import read_architecture, with_remarks
@@ -91,7 +91,9 @@ def _opened(names: list[str]) -> BinaryIO:
         )
         raise InputError(f"The files must all be traces, all Compose files or all Kubernetes manifests: {listed}.")
     if "compose" in kinds.values():
-        return deployments.joined([path.read_bytes() for path in paths])
+        from simulator.importers.deployments import joined  # traces do not need its readers
+
+        return joined([path.read_bytes() for path in paths])
     return _packed(paths)
 
 

@@ -1,11 +1,12 @@
 """Matches the pools of a proxy configuration with the recordings that they replay."""
 
+from __future__ import annotations
+
 from collections.abc import Mapping
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import name_list
-from simulator.importers.logs import SplitLog
 from simulator.importers.proxies import ProxySetup
 from simulator.importers.proxies.log_routing import drop_side_routes, read_endpoint
 from simulator.importers.proxies.logged_routes import drop_routes
@@ -13,6 +14,9 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import list_pools, name_pool
 from simulator.scenarios.recordings.recording import Recording
+
+if TYPE_CHECKING:
+    from simulator.importers.logs import SplitLog
 
 _WHICH_POOL = N_(
     "The log was read without this configuration, and does not show which pool it is of. Read both together, or choose the upstream: "
@@ -39,13 +43,13 @@ def order_pools(
     """
     pools = setup.list_pools()
     imported = name_pool(list_pools(base)[0], 0) if base and base.proxy else None
-    if isinstance(log, SplitLog) and any(pool.upstream in log.requests for pool in pools):
+    if log and not isinstance(log, Recording) and any(pool.upstream in log.requests for pool in pools):
         traffic = [PoolTraffic(pool, log.recordings.get(pool.upstream), log.requests.get(pool.upstream, 0)) for pool in pools]
         traffic.sort(key=lambda pool: (pool.log is None, pool.setup.upstream != imported, -pool.requests))
         if traffic[0].log is None:
             raise Mistake("upstream", _TOO_FEW)
         return traffic
-    recording = drop_routes(next(iter(log.recordings.values()))) if isinstance(log, SplitLog) else log
+    recording = log if log is None or isinstance(log, Recording) else drop_routes(next(iter(log.recordings.values())))
     replayed = recording or next((recordings[key] for key in (base.recordings() if base else ()) if key in recordings), None)
     first = _find_pool(pools, replayed, imported) if replayed and len(pools) > 1 else pools[0]
     return [PoolTraffic(first, recording), *(PoolTraffic(pool) for pool in pools if pool is not first)]

@@ -9,7 +9,7 @@ import yaml
 from tests.fuzz._mutations import mutate_tree
 from tests.importers.importing import outcome
 
-TRACED = ("importers/compose", "importers/diagram", "importers/uploads.py", "importers/logs/lines.py", "importers/compression.py")
+TRACED = ("importers/compose", "importers/diagram", "importers/uploads.py", "importers/decoding.py", "importers/compression.py")
 SEEDS = [
     b"services: {web: {image: shop, depends_on: [db, cache]}, db: {image: postgres}, cache: {image: redis}}",
     b"services:\n  lb: {image: nginx, links: ['api:a']}\n  api: {build: ., command: [run, --host, mq]}\n  mq: {image: kafka}\n"

@@ -14,7 +14,7 @@ TRACED = (
     "importers/compose",
     "importers/diagram",
     "importers/uploads.py",
-    "importers/logs/lines.py",
+    "importers/decoding.py",
     "importers/compression.py",
 )
 

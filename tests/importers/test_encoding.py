@@ -8,8 +8,8 @@ from io import BytesIO
 import pytest
 
 from simulator.importers.compression import decompress, open_bounded, peek
+from simulator.importers.decoding import CHUNK, Limits, decoded
 from simulator.importers.encoding import detect_encoding
-from simulator.importers.logs.lines import CHUNK, Limits, decoded
 from simulator.scenarios.mistake import Mistake
 
 WESTERN = "name,city\nJosé Núñez,Zürich\nÅsa Müller,Besançon\n"

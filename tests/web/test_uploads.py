@@ -11,7 +11,7 @@ import pytest
 
 from simulator.runs import access
 from simulator.runs.models import Recording
-from simulator.importers.logs import lines
+from simulator.importers import decoding
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
@@ -70,7 +70,7 @@ def test_a_gzip_bomb_is_refused_before_it_is_unpacked(visitor, small_budget, mon
     assert answer.status_code == 413, answer.content
     *detections, reading = unpacked.values()
     assert sum(size > 200_000 for size in detections) <= 3, "proxy configurations, other kinds of file, traces"
-    assert all(size <= lines.CHUNK for size in detections), "detecting a format needs only the start"
+    assert all(size <= decoding.CHUNK for size in detections), "detecting a format needs only the start"
     assert 0 < reading < 18_000_000, "of forty million"
 
 

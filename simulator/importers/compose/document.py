@@ -4,7 +4,7 @@ import re
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.logs.lines import Limits, decoded
+from simulator.importers.decoding import Limits, decoded
 from simulator.importers.yaml_files.expansion import Budget
 from simulator.importers.yaml_files.loader import Loader
 from simulator.importers.yaml_files.syntax import explain_cause, refusing_invalid

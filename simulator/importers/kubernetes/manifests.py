@@ -8,8 +8,8 @@ from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.importers.compose.document import parsed
+from simulator.importers.decoding import Limits, decoded
 from simulator.importers.diagram.common import Json, name_list, shortened
-from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import field, mark, tracked
 from simulator.importers.workload_kinds import WORKLOADS

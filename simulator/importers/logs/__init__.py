@@ -1,6 +1,6 @@
 """Log importer: reads a file of real requests into a recording, and builds a scenario that replays it.
 
-1. lines.py decompresses and decodes the file within limits, and envelopes.py unwraps containers. source.py keeps the first lines.
+1. lines.py cuts the decoded file (../decoding.py) into whole lines, and envelopes.py unwraps containers. source.py keeps the first lines.
 2. From those, proposal.py completes a Mapping (mapping.py), which gives columns their roles and units. It uses known formats (known.py),
    column names (vocabulary.py) and the shape of values (inference.py). The user's own mapping takes precedence.
 3. log.py parses the file: formats.py splits lines, selection.py keeps one row per request, and roles.py converts the cells.
@@ -20,7 +20,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.importers.logs.configured import configured_mapping
 from simulator.importers.logs.functions import functions_scenario, is_function_log
 from simulator.importers.logs.hashes import source_role
-from simulator.importers.logs.lines import Limits
+from simulator.importers.decoding import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
 from simulator.importers.logs.not_traces import refuse_traces
 from simulator.importers.logs.pools import SplitLog, split_log, with_hash

@@ -7,12 +7,12 @@ import numpy as np
 
 from simulator.engine.draws import bits
 from simulator.importers.logs.values import Numbering
+from simulator.importers.path_ids import OTHER, without_ids
 from simulator.scenarios.recordings.columns import Column, slices
 
 MAX_ENDPOINTS = 48
 """The number of distinct endpoints that are kept. All others become OTHER."""
 
-OTHER = "other"
 _FACTORS = bits(0, 0, 1 << 16)
 _CACHE_SIZE = 100_000
 
@@ -20,12 +20,6 @@ _PROTOCOL = re.compile(r" +HTTP/[\d.]+$", re.M)
 _METHOD = re.compile(r"^[A-Z]{3,10} +", re.M)
 _HOST = re.compile(r"(?:^|(?<= ))https?://[^/\s?]*", re.M)
 _QUERY = re.compile(r"[?#;][^\n]*$", re.M)
-_END = r"(?=[/=:|,._\s-]|$)"
-_SEGMENT = re.compile(  # a whole path segment: number, UUID, hex or long token
-    rf"/(?:\d++|[0-9a-fA-F]{{8}}-[0-9a-fA-F]{{4}}-[0-9a-fA-F-]{{22}}|[0-9a-fA-F]{{8,}}+|(?=[^/\s\d]*\d)[\w%~+-]{{20,}}+){_END}", re.M
-)
-_SEGMENT_PART = re.compile(rf"[0-9a-fA-F](?<=[=:|,._-].)(?:[0-9a-fA-F]{{7,}}+|(?<=\d)\d\d++){_END}", re.M)
-"""Part of a path segment: item-12345, app.3f2a9c01.js. Matching the first character before the lookbehind is faster."""
 
 
 class Endpoints:
@@ -61,11 +55,6 @@ class Endpoints:
         for chunk in slices(numbers):
             chunk[:] = indices[chunk]
         return [_printable(names[number]) for number in top] + [OTHER] * (int(counts[top].sum()) < len(numbers))
-
-
-def without_ids(paths: str) -> str:
-    """Replace each ID in newline-separated `paths` with {id}."""
-    return _SEGMENT_PART.sub("{id}", _SEGMENT.sub("/{id}", paths))
 
 
 def keys(texts: Sequence[str]) -> Column:

@@ -8,6 +8,7 @@ from operator import itemgetter
 import numpy as np
 
 from simulator.engine.words import N_
+from simulator.importers.decoding import Limits
 from simulator.importers.logs.backends import find_mixture
 from simulator.importers.logs.failures import AMBIGUOUS_STATUS_0, add_statuses
 from simulator.importers.logs.formats import Rows
@@ -15,7 +16,6 @@ from simulator.importers.logs.hashes import Hash
 from simulator.importers.logs.import_report import findings, without_nested_keys
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import cutter
-from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.proposal import propose
 from simulator.importers.logs.remarks import check, no_requests, none_selected, remarks, settle_unit, spread_remark

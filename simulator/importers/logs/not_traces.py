@@ -6,7 +6,7 @@ from typing import BinaryIO, cast
 from simulator.engine.words import N_
 from simulator.importers import otlp_wire, trace_signs
 from simulator.importers.compression import peek
-from simulator.importers.logs.lines import CHUNK, Limits, decode_head, resume
+from simulator.importers.decoding import CHUNK, Limits, decode_head, resume
 from simulator.scenarios.mistake import Mistake
 
 _TRACES = N_("The file contains traces, not a request log. Turn it into a scenario with: distviz import FILE -o scenario.json")

@@ -8,10 +8,10 @@ from functools import partial
 
 import numpy as np
 
+from simulator.importers.decoding import Limits
 from simulator.importers.logs.destinations import Destinations, Reach, find_reach
 from simulator.importers.logs.hashes import source_role
 from simulator.importers.logs.kinds import number_kinds
-from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.log import ParsedLog, parse_log
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.pool_notes import UNROUTED, explain_no_pool, list_pool_warnings

@@ -5,7 +5,7 @@ from dataclasses import replace
 from simulator.importers.logs.doubts import doubts
 from simulator.importers.logs.health_paths import find_health_path
 from simulator.importers.logs.layout import cutter, first_rows
-from simulator.importers.logs.lines import Limits
+from simulator.importers.decoding import Limits
 from simulator.importers.logs.log import read_requests
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.methods import count_methods, method_finding

@@ -8,7 +8,7 @@ from pathlib import Path
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.importers.logs.endpoints import OTHER
+from simulator.importers.path_ids import OTHER
 from simulator.scenarios.recordings.logged_setup import busy_workers, groups_of, guess_service_ms, replay_duration_s, replay_options
 from simulator.scenarios.recordings.recording import SEAL, UNNAMED, Recording
 

@@ -6,7 +6,8 @@ from itertools import chain, islice
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.logs.lines import Limits, texts
+from simulator.importers.decoding import Limits
+from simulator.importers.logs.lines import texts
 from simulator.importers.logs.messages import REQUEST_HINT, has_level
 from simulator.scenarios.mistake import Mistake
 

@@ -1,6 +1,6 @@
 """Proxy importer: reads the configuration of NGINX, HAProxy, Envoy, Caddy or Traefik into load balancer options, and writes changes back.
 
-setup.py has source.py read the file and recognise the product, which products.py maps to a subpackage such as nginx/. That subpackage
+setup.py has source.py read the file, and products.py maps its product (../proxy_signs.py) to a subpackage such as nginx/. That subpackage
 parses the file, selects and redacts the directives of one upstream (selection.py, redaction.py), and derives options from those alone
 (derivation.py). scenario.py applies the options to a scenario, and report.py lists each directive as used, approximated or ignored.
 pool_routes.py chooses the routes to simulate, and route_settings.py derives the timeouts and retries of each.
@@ -21,7 +21,8 @@ from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.report import Report, report_of, report_text, warnings_of
 from simulator.importers.proxies.scenario import apply
 from simulator.importers.proxies.setup import ProxySetup, parse_files, read, read_files, upstreams
-from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_of
+from simulator.importers.proxies.source import MAIN, MAX_BYTES
+from simulator.importers.proxy_signs import product_of
 
 __all__ = [
     "MAIN",

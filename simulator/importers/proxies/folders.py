@@ -9,9 +9,9 @@ from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.importers import archives
+from simulator.importers.decoding import decode_head
 from simulator.importers.diagram.common import name_list
 from simulator.importers.encoding import storable
-from simulator.importers.logs.lines import decode_head
 from simulator.importers.proxies.included_files import (
     BACKUP,
     FOLDER_MARK,
@@ -23,7 +23,8 @@ from simulator.importers.proxies.included_files import (
     too_large,
 )
 from simulator.importers.proxies.joined_files import has_marks, join_files
-from simulator.importers.proxies.source import HEAD_LENGTH, MAIN, MAX_BYTES, product_of
+from simulator.importers.proxies.source import MAIN, MAX_BYTES
+from simulator.importers.proxy_signs import HEAD_LENGTH, product_of
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
 

@@ -13,7 +13,8 @@ from pathlib import Path
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.joined_files import split_files
-from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_of, text_of
+from simulator.importers.proxies.source import MAIN, MAX_BYTES, text_of
+from simulator.importers.proxy_signs import product_of
 from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_FILES = 2000

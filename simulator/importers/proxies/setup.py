@@ -20,7 +20,8 @@ from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
 from simulator.importers.proxies.routing import Route, check_route_count
 from simulator.importers.proxies.selection import Selection, choose
-from simulator.importers.proxies.source import MAIN, MAX_BYTES, product_in, refuse_template, text_of
+from simulator.importers.proxies.source import MAIN, MAX_BYTES, refuse_template, text_of
+from simulator.importers.proxy_signs import product_in
 from simulator.importers.unsupported import unsupported_kind
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding, ProductKey, ProxyOrigin

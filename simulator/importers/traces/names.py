@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from itertools import takewhile
 
-from simulator.importers.logs.endpoints import OTHER, without_ids
+from simulator.importers.path_ids import OTHER, without_ids
 from simulator.importers.traces.credentials import is_rpc, without_credentials
 from simulator.importers.traces.span import Span
 

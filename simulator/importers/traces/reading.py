@@ -6,7 +6,7 @@ from itertools import repeat
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.logs.lines import Limits
+from simulator.importers.decoding import Limits
 from simulator.importers.traces import jaeger, otlp, zipkin
 from simulator.importers.traces.documents import too_deep
 from simulator.importers.traces.fields import NO_TIME

@@ -9,8 +9,8 @@ from typing import BinaryIO, Literal, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers import archives, otlp_wire, trace_signs
+from simulator.importers.decoding import CHUNK, Limits, decode_chunks, read_chunks
 from simulator.importers.diagram.common import name_list
-from simulator.importers.logs.lines import CHUNK, Limits, decode_chunks, read_chunks
 from simulator.importers.traces.console import read_console
 from simulator.importers.traces.documents import documents
 from simulator.importers.traces.limits import check_archived_text, check_spans

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from simulator.importers.logs.lines import Limits
+from simulator.importers.decoding import Limits
 from simulator.importers.logs.log import read_requests
 from simulator.importers.logs.mapping import parse_mapping
 from simulator.importers.logs.source import Source

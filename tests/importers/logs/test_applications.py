@@ -7,7 +7,7 @@ from collections import Counter
 import numpy as np
 import pytest
 
-from simulator.importers.logs import lines
+from simulator.importers import decoding
 from simulator.scenarios.mistake import Mistake
 from tests.importers.logs.applications import MISLEADING, SEVERAL_LINES, js, quoted
 from tests.importers.logs.reading import read, read_case
@@ -47,7 +47,7 @@ def test_requests_are_read_as_they_were_written(name):
 def test_mapping_chunks_and_line_ends_do_not_change_the_result(name, monkeypatch):
     text = SHAPES[name].text(asked(8, 1500))
     found = read(text)
-    monkeypatch.setattr(lines, "CHUNK", 40_000)
+    monkeypatch.setattr(decoding, "CHUNK", 40_000)
     for again in (read(text, json.loads(json.dumps(found.reading.mapping))), read(("\ufeff" + text).replace("\n", "\r\n"))):
         assert again.start_ns.tolist() == found.start_ns.tolist() and len(found.start_ns) == 1500
         assert (again.endpoints, again.reading.warnings) == (found.endpoints, found.reading.warnings)

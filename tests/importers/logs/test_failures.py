@@ -7,8 +7,7 @@ from io import BytesIO
 import numpy as np
 import pytest
 
-from simulator.importers import logs
-from simulator.importers.logs import lines
+from simulator.importers import decoding, logs
 from simulator.scenarios.mistake import Mistake
 from tests.importers.logs.application_lines import js
 from tests.importers.logs.failure_logs import FORMATS, JMETER, MS, XML, generic, imported, written
@@ -67,7 +66,7 @@ def test_a_failed_request_gets_a_service_time_of_its_own_endpoint():
 
 
 def test_a_flag_that_first_appears_late_is_read(monkeypatch):
-    monkeypatch.setattr(lines, "CHUNK", 40_000)
+    monkeypatch.setattr(decoding, "CHUNK", 40_000)
     text = written("", lambda r, bad: js(start=iso(r.start), took_ms=r.took, **{"error": "EOF"} if bad else {}), lambda n: n == 2345, 2400)
     assert np.flatnonzero(imported(text).failures).tolist() == [2345]
 

@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 import distviz
-from simulator.importers import logs
+from simulator.importers import decoding, logs
 from simulator.importers.logs import lines
 from simulator.importers.logs.layout import cutter, first_rows
 from simulator.importers.logs.unused import is_harmless
@@ -61,7 +61,7 @@ def mutants(text: str) -> Iterator[str]:
 @pytest.mark.proof
 @pytest.mark.parametrize("name", CORPUS)
 def test_changing_a_value_changes_the_result_or_the_report_says_why_not(name):
-    text = "".join(lines.texts(BytesIO(CORPUS[name].encode()), lines.Limits()))
+    text = "".join(lines.texts(BytesIO(CORPUS[name].encode()), decoding.Limits()))
     text = text.replace("\tHit\n", "\tMiss\n")  # a log of nothing but cache hits is kept whole, and one other row would drop them all
     original = read(text)
     mapping, statuses = original.reading.mapping, report(original)
@@ -112,7 +112,7 @@ def test_an_ordinary_log_gets_no_warning_from_the_report(name):
 )
 @pytest.mark.parametrize("form", ["csv", "jsonl"])
 def test_a_column_warns_only_if_a_value_anywhere_could_change_the_result(column, harmless, important, reason, form, monkeypatch):
-    monkeypatch.setattr(lines, "CHUNK", 9000)
+    monkeypatch.setattr(decoding, "CHUNK", 9000)
     for value, expected in ((harmless, "log_unused"), (important, reason)):
         rows = [{"start": iso(r.start), "took_ms": r.took, column: value if n == 290 else harmless} for n, r in enumerate(asked(1, 300))]
         table = [",".join(rows[0]), *(",".join(map(str, row.values())) for row in rows)]

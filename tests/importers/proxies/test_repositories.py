@@ -8,7 +8,7 @@ import yaml
 from simulator.advice.pools import warn_of_skipped
 from simulator.importers import proxies
 from simulator.importers.proxies.patching.patch import make_patch
-from simulator.importers.proxies.source import product_in
+from simulator.importers.proxy_signs import product_in
 from simulator.inputs.simulation_inputs import Options, combined, read_proxy_setup
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.stress.verdict.pools.overview import Overview

@@ -13,8 +13,8 @@ from opentelemetry.proto.metrics.v1.metrics_pb2 import MetricsData
 from opentelemetry.proto.trace.v1.trace_pb2 import TracesData
 
 from simulator.importers import otlp_wire
+from simulator.importers.decoding import Limits
 from simulator.importers.detection import kind_of_file, supported_kind
-from simulator.importers.logs.lines import Limits
 from simulator.importers.traces import read_traces, tally
 from simulator.scenarios.mistake import Mistake
 from tests.importers.traces.sdk_output import as_json, assert_same_as_json, bodies, framed, printed

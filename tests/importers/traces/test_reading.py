@@ -7,7 +7,7 @@ from io import BytesIO
 
 import pytest
 
-from simulator.importers.logs.lines import Limits
+from simulator.importers.decoding import Limits
 from simulator.importers.traces import call_graph, read_traces
 from simulator.scenarios.mistake import Mistake
 from tests.importers.traces.mutated import mutated
