@@ -18,7 +18,7 @@ ONE_BACKEND = {"DISTVIZ_BACKEND": "wasm"}
 """The default. A process that keeps working would switch to Numba if its kernel happened to be cached."""
 SOURCES = ("distviz", "simulator", "templates", "static", "manage.py", "pyproject.toml")
 
-Worker = Callable[..., list]
+Worker = Callable[..., list | dict]
 
 
 @contextmanager
@@ -60,12 +60,12 @@ def start(folder: Path, *arguments: str, extra: Mapping[str, str] | None = None)
 
 
 @contextmanager
-def converse(folder: Path, script: Path) -> Iterator[Worker]:
-    """Start a script with the product of `folder`. The function sends it its arguments as a line of JSON, and returns the next line."""
+def converse(folder: Path, *command: str | Path, extra: Mapping[str, str] = ONE_BACKEND) -> Iterator[Worker]:
+    """Like `start`, but yield a function that sends its arguments as a line of JSON, and returns the JSON of the next line."""
 
-    def call(*arguments: object) -> list:
+    def call(*arguments: object) -> list | dict:
         print(json.dumps(arguments), file=process.stdin, flush=True)
         return json.loads(process.stdout.readline())
 
-    with start(folder, str(script), extra=ONE_BACKEND) as process:
+    with start(folder, *map(str, command), extra=extra) as process:
         yield call

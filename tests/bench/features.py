@@ -6,21 +6,20 @@ the work that a job needs. Waiting times need an idle machine, and memory needs 
 """
 
 import argparse
-import json
 import os
 import sys
 import tempfile
-from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, ExitStack
 from functools import cache
 from pathlib import Path
-from subprocess import Popen
 from typing import NamedTuple
 
 from simulator.browser_engine.runtime import downloads
 from tests.bench import _release
 from tests.bench._features import inputs
 from tests.bench._features.catalogue import FEATURES, Feature
+from tests.bench._release import Worker
 from tests.tools import chromium
 
 INTERFACES = ("python", "command", "rest", "page", "site")
@@ -28,7 +27,7 @@ SEED, GROWTH = 20, 10
 UNNOTICED_S = 0.1
 """Added to each floor, so that a job which is over at once does not rank first for having almost nothing to do."""
 RANKED = 15
-HEADER = f"{'':36}{'wait s':>13}{'CPU s':>13}{'MB':>11}{'growth: CPU':>13}{'MB':>5}{'floor s':>9}{'× floor':>9}"
+HEADER = f"{'':44}{'wait s':>13}{'CPU s':>13}{'MB':>11}{'growth: CPU':>13}{'MB':>5}{'floor s':>9}{'× floor':>9}"
 
 
 class Cost(NamedTuple):
@@ -51,7 +50,7 @@ class Row(NamedTuple):
         small, large = self.small, self.large
         growths = large.cpu_s / small.cpu_s, large.memory_mb / small.memory_mb
         return (
-            f"{self.title:36}{small.wait_s:7.2f}{large.wait_s:6.2f}{small.cpu_s:7.2f}{large.cpu_s:6.2f}{small.memory_mb:6.0f}"
+            f"{self.title:44}{small.wait_s:7.2f}{large.wait_s:6.2f}{small.cpu_s:7.2f}{large.cpu_s:6.2f}{small.memory_mb:6.0f}"
             f"{large.memory_mb:5.0f}{growths[0]:12.1f}{'!' if max(growths) > GROWTH else ' '}{growths[1]:5.1f}"
             f"{self.floor_s:9.2f}{self.times_floor:9.1f}"
         )
@@ -85,7 +84,7 @@ def main(arguments: Sequence[str] = ()) -> None:
 class Table:
     """Measures rows and prints them. `rows` has those of the current code."""
 
-    def __init__(self, folder: Path, floor_worker: Popen[str], earlier: Path | None, repeats: int) -> None:
+    def __init__(self, folder: Path, floor_worker: Worker, earlier: Path | None, repeats: int) -> None:
         self.rows: list[Row] = []
         self._folder, self._repeats = folder, repeats
         self._products = [_release.CURRENT, earlier] if earlier else [_release.CURRENT]
@@ -100,7 +99,7 @@ class Table:
                 except MeasurementError as error:
                     print(f"{feature.name}, {interface} failed: {error}", flush=True)
 
-    def _add_row(self, title: str, feature: Feature, workers: Sequence[Popen[str]]) -> None:
+    def _add_row(self, title: str, feature: Feature, workers: Sequence[Worker]) -> None:
         """The versions take turns. Each repeat has another seed, because a server keeps results."""
         self._ask(workers[0], feature, feature.size - 1)
         try:
@@ -117,31 +116,26 @@ class Table:
             earlier = Row("  earlier", small[1], large[1], row.floor_s)
             print(f"{earlier}   {large[1].cpu_s / large[0].cpu_s:.1f} times the CPU time", flush=True)
 
-    def _measure(self, workers: Sequence[Popen[str]], feature: Feature, size: int) -> list[Cost]:
+    def _measure(self, workers: Sequence[Worker], feature: Feature, size: int) -> list[Cost]:
         rounds = [[Cost(**self._ask(worker, feature, size, repeat)) for worker in workers] for repeat in range(self._repeats)]
         return [Cost(*map(min, zip(*costs, strict=True))) for costs in zip(*rounds, strict=True)]
 
-    def _ask(self, worker: Popen[str], feature: Feature, size: int, repeat: int = 0) -> dict[str, float]:
+    def _ask(self, worker: Worker, feature: Feature, size: int, repeat: int = 0) -> dict[str, float]:
         path = self._folder / f"{feature.writer}-{size}-{repeat}" / feature.file
         if not path.exists():
             content = getattr(inputs, feature.writer)(size, SEED + repeat)
             path.parent.mkdir()
             path.write_bytes(content if isinstance(content, bytes) else content.encode())
-        print(json.dumps([feature.name, str(path)]), file=worker.stdin, flush=True)
-        answer = json.loads(worker.stdout.readline())
+        answer = worker(feature.name, str(path))
         if "error" in answer:
             raise MeasurementError(answer["error"])
         return answer
 
 
-@contextmanager
-def _start_worker(product: Path, interface: str) -> Iterator[Popen[str]]:
+def _start_worker(product: Path, interface: str) -> AbstractContextManager[Worker]:
     """The benchmark's own modules come from the current code."""
     extra = {"PYTHONPATH": os.pathsep.join([str(product), str(_release.CURRENT)])}
-    if interface == "floor":
-        extra["DISTVIZ_BACKEND"] = "wasm"
-    with _release.start(product, "-m", "tests.bench._features.worker", interface, extra=extra) as worker:
-        yield worker
+    return _release.converse(product, "-m", "tests.bench._features.worker", interface, extra=extra | _release.ONE_BACKEND)
 
 
 def _is_available(interface: str) -> bool:

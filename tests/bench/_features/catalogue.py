@@ -1,8 +1,8 @@
 """Every feature with its input, and how each interface offers it."""
 
 import json
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
@@ -11,6 +11,7 @@ from tests.bench._features.floors import parse_csv, parse_json_lines, parse_prot
 
 Job = Callable[[], object]
 """What is timed. A function that returns one has done the preparation, such as the run before an export."""
+FAULTS = {"tests": ["crash", "slow"], "seeds": 2}
 STRATEGIES = ["round_robin", "random", "least_connections"]
 SITE_ROUTES = ("runs/", "comparisons/", "stress-tests/")
 
@@ -23,10 +24,10 @@ class Feature:
     size: int
     """The writer's argument for the small input."""
     route: str
-    """The input is posted there: a scenario with `body`, and anything else as a file."""
+    """The input is posted there: a scenario or a whole request with `body`, and anything else as a file."""
     body: Mapping[str, object] | None = None
     result: str = ""
-    """What is timed instead of the run, below /api/runs/{id}/."""
+    """What is timed instead of the run or study, below its address."""
     python: Callable[[Path], Job] | None = None
     command: str = ""
     """With {} for the input."""
@@ -34,19 +35,30 @@ class Feature:
     parse: Callable[[bytes], object] | None = None
     """A library's pass over the exported file, or else over the input."""
 
+    @property
+    def is_export(self) -> bool:
+        return self.name.startswith("export")
+
     def is_offered(self, interface: str) -> bool:
-        """A page exports by a link to the REST route, which is not measured twice."""
+        """A page exports by a link to the REST route, and a study's command through Python. Neither is measured twice.
+
+        The site reads no proxy's configuration.
+        """
         return {
             "python": self.python is not None,
             "command": bool(self.command),
             "rest": True,
-            "page": not self.name.startswith("export"),
-            "site": self.route in SITE_ROUTES and self.result != "file.html",
+            "page": not self.is_export,
+            "site": self.route in SITE_ROUTES and self.result != "file.html" and self.writer != "write_pools",
         }[interface]
 
 
 def _call(function: str, *arguments: object, then: str = "summary", **named: object) -> Callable[[Path], Job]:
     return lambda path: lambda: getattr(getattr(distviz, function)(path, *arguments, **named), then)
+
+
+def _after_study(study: Callable[[Path], object], file: str) -> Callable[[Path], Job]:
+    return lambda path: partial(study(path).save, path.with_name(file))
 
 
 def _after_run(read: Callable[[object], object]) -> Callable[[Path], Job]:
@@ -71,9 +83,8 @@ def _experiment() -> Feature:
 
 
 def _test_faults(name: str, route: str) -> Feature:
-    options = {"tests": ["crash", "slow"], "seeds": 2}
     command = name + " {} --tests crash,slow --seeds 2"
-    return Feature(name, "write_pool", 100, route, options, python=_call(name, jobs=1, **options), command=command)
+    return Feature(name, "write_pool", 100, route, FAULTS, python=_call(name, jobs=1, **FAULTS), command=command)
 
 
 def _ask(**question: str) -> Feature:
@@ -110,6 +121,43 @@ def _export(file: str, writer: str, size: int, parse: Callable[[bytes], object],
 def _export_stage(name: str, writer: str, size: int) -> Feature:
     python, command = _after_run(lambda run: run.html()), "simulate {} -o {}.html --force"
     return Feature(f"export file.html {name}", writer, size, "runs/", {}, "file.html", python, command)
+
+
+def _export_study(study: Feature, run: Callable[[Path], object], saved: str, served_only: str = "") -> Iterator[Feature]:
+    """saved, served_only: the names of the files that Python writes too, and of the others."""
+    for file in (*saved.split(), *served_only.split()):
+        python = _after_study(run, file) if file in saved.split() else None
+        yield replace(study, name=f"export {study.name} {file}", result=file, python=python, command="")
+
+
+def _export_studies() -> Iterator[Feature]:
+    """Most inputs grow in what the files list: requests, configurations, or pools."""
+
+    def sweep(path: Path) -> object:
+        request = json.loads(path.read_text())
+        return distviz.experiment(request["document"], {axis["path"]: axis["values"] for axis in request["axes"]}, seeds=5, jobs=1)
+
+    yield from _export_study(_compare(), lambda path: distviz.compare(path, STRATEGIES), "file.html")
+    experiment = Feature("experiment", "write_sweep", 20, "experiments/", {"seeds": 5})
+    served_only = "results.parquet replications.csv replications.parquet records.json notebook.py"
+    yield from _export_study(experiment, sweep, "results.csv results.json report.html", served_only)
+    for stress in (_test_faults("stress", "stress-tests/"), Feature("stress pools", "write_pools", 5, "stress-tests/", FAULTS)):
+        yield from _export_study(stress, partial(_run_tests, "stress"), "results.csv results.json report.html")
+    fix = Feature("fix", "write_pools", 5, "fixes/", FAULTS)
+    yield from _export_study(fix, partial(_run_tests, "fix"), "results.json report.html")
+    yield from _export_study(
+        replace(_ask(question="capacity"), name="ask"), lambda path: distviz.ask(path, "capacity", jobs=1), "results.csv"
+    )
+    patch = replace(fix, name="export fix patch", writer="write_nginx_without_retries", file="nginx.conf", parse=split_words)
+    yield replace(patch, result="patch/", python=_prepare_patch)
+
+
+def _run_tests(study: str, scenario: object) -> object:
+    return getattr(distviz, study)(scenario, jobs=1, **FAULTS)
+
+
+def _prepare_patch(path: Path) -> Job:
+    return _run_tests("fix", distviz.read_proxy_config(path)).patch
 
 
 FEATURES = {
@@ -158,5 +206,6 @@ FEATURES = {
         _export("document.json", "write_raft", 3, json.loads),
         _export_stage("pool", "write_pool", 100),
         _export_stage("raft", "write_raft", 3),
+        *_export_studies(),
     )
 }

@@ -31,11 +31,14 @@ class Client:
     def prepare(self, feature: Feature, path: Path) -> Job:
         if not feature.result:
             return lambda: self.finish(feature, self.start(feature, path))
-        run = self.finish(feature, self.start(feature, path))
-        return partial(self.send, "GET", f"runs/{run['id']}/{feature.result}")
+        started = self.start(feature, path)
+        self.finish(feature, started)
+        return partial(self.send, "GET", f"{feature.route}{started['id']}/{feature.result}")
 
     def start(self, feature: Feature, path: Path) -> dict:
-        return json.loads(self.send("POST", feature.route, {"document": json.loads(path.read_text()), **feature.body}))
+        content = json.loads(path.read_text())
+        request = content if "document" in content else {"document": content}
+        return json.loads(self.send("POST", feature.route, request | feature.body))
 
     def finish(self, feature: Feature, started: dict) -> dict:
         is_comparison = feature.route == "comparisons/"
@@ -59,9 +62,17 @@ class Rest(Client):
         return self.visitor.json(f"/api/{route}{key}/")
 
     def prepare(self, feature: Feature, path: Path) -> Job:
-        if feature.body is not None:
-            return super().prepare(feature, path)
-        return partial(self.visitor.send, f"/api/{feature.route}", *encode_multipart_formdata({"file": (path.name, path.read_bytes())}))
+        if feature.result == "patch/":
+            return self._prepare_patch(feature, path)
+        return self._prepare_upload(feature.route, path) if feature.body is None else super().prepare(feature, path)
+
+    def _prepare_upload(self, route: str, path: Path, **fields: str) -> Job:
+        return partial(self.visitor.send, f"/api/{route}", *encode_multipart_formdata({"file": (path.name, path.read_bytes()), **fields}))
+
+    def _prepare_patch(self, feature: Feature, path: Path) -> Job:
+        scenario = json.loads(self._prepare_upload("recordings/proxy-config/", path)())
+        search = self.finish(feature, json.loads(self.send("POST", feature.route, {"scenario": scenario["key"], **feature.body})))
+        return self._prepare_upload(f"{feature.route}{search['id']}/patch/", path, key=search["fix"]["fixes"][0]["key"])
 
 
 class Site(Client):

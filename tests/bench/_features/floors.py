@@ -5,7 +5,6 @@ import json
 import re
 import time
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -51,17 +50,21 @@ class Floors:
         Cluster.run = self._timed(Cluster.run)
 
     def measure(self, feature: "Feature", path: Path) -> float:
-        """In seconds. An export needs its run once."""
+        """In seconds. An export needs the runs that it shows once, and none of a study's."""
         import distviz
         from simulator.engine.runtime.garbage import rare_collections
 
-        is_export = feature.name.startswith("export")
-        content = _export(feature.result, path) if is_export and feature.parse else path.read_bytes()
-        simulate = partial(distviz.simulate, path) if is_export else feature.python(path)
+        exports_run = feature.is_export and feature.route == "runs/"
+        content = _export(feature.result, path) if exports_run and feature.parse else path.read_bytes()
+        job = feature.python(path) if feature.body is not None and not feature.is_export else None
         self._spent_s = 0.0
         with rare_collections():
-            if feature.body is not None:
-                simulate()
+            if exports_run:
+                distviz.simulate(path)
+            if feature.is_export and feature.route == "comparisons/":
+                feature.python(path)  # the preparation runs each lane
+            if job:
+                job()
             if feature.parse:
                 self._timed(feature.parse)(content)
         return self._spent_s

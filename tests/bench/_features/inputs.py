@@ -4,6 +4,7 @@ import json
 from base64 import b64encode
 from collections.abc import Callable
 from datetime import UTC, datetime
+from io import BytesIO
 from pathlib import Path
 from random import Random
 
@@ -11,9 +12,11 @@ import yaml
 from google.protobuf.json_format import ParseDict
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
+from simulator.importers import proxies
+from simulator.inputs.simulation_inputs import Options, combined
 from simulator.judges.telling import jepsen
 from tests.importers.kubernetes.written import ingress, service, workload
-from tests.importers.proxies.large_files import make_caddyfile, make_envoy
+from tests.importers.proxies.large_files import make_caddyfile, make_envoy, make_nginx
 from tests.importers.traces import written
 from tests.importers.traces.written import Piece
 from tests.judges.consistency import stores as registers
@@ -39,6 +42,18 @@ def write_pool(rate_per_s: int, seed: int, **config: object) -> str:
 def write_uneven_pool(rate_per_s: int, seed: int) -> str:
     """One of the servers cannot keep up."""
     return write_pool(rate_per_s, seed, servers=[{"count": SERVERS - 1}, {"count": 1, "speed": 0.4}])
+
+
+def write_sweep(configurations: int, seed: int) -> str:
+    """The request for an experiment."""
+    axis = {"path": "arrivals.rate_per_s", "values": [5 + step / 10 for step in range(configurations)]}
+    return json.dumps({"document": json.loads(write_pool(20, seed)), "axes": [axis]})
+
+
+def write_pools(pools: int, seed: int) -> str:
+    """The scenario of an NGINX configuration."""
+    setup = proxies.read(BytesIO(write_nginx(pools, seed).encode()), "nginx.conf")
+    return json.dumps(combined(Options(), None, None, setup).document.document() | {"seed": seed})
 
 
 def write_diagram(rate_per_s: int, seed: int) -> str:
@@ -82,9 +97,13 @@ def write_csv_log(lines: int, seed: int) -> str:
 
 
 def write_nginx(pools: int, _seed: int) -> str:
-    upstreams = "".join(f"  upstream p{pool} {{\n    server a{pool}:80;\n    server b{pool}:80;\n  }}\n" for pool in range(pools))
-    locations = "".join(f"    location /r{route}/ {{ proxy_pass http://p{route % pools}; }}\n" for route in range(ROUTES_A_POOL * pools))
-    return f"events {{}}\nhttp {{\n{upstreams}  server {{\n    listen 80;\n{locations}  }}\n}}\n"
+    return make_nginx(pools, ROUTES_A_POOL * pools)
+
+
+def write_nginx_without_retries(pools: int, seed: int) -> str:
+    """Every pool needs a fix: a crashed server keeps getting requests."""
+    text = write_nginx(pools, seed).replace("/r", "/r/")  # a patch quotes no word that could be a password, such as r100
+    return text.replace(":80;", ":80 max_fails=0;").replace("http {", "http {\n  proxy_next_upstream_tries 1;")
 
 
 def write_haproxy(pools: int, _seed: int) -> str:
