@@ -107,6 +107,16 @@ def test_import_translates_its_remarks_without_django(tmp_path):
     assert "TAG" in written["text"]["zh-hans"] and remark not in written["text"]["zh-hans"]
 
 
+def test_an_importer_loads_no_other():
+    python("""
+import sys
+from simulator.importers import detection, uploads
+assert not {f"simulator.importers.{name}" for name in ("logs", "proxies", "compose", "kubernetes")} & sys.modules.keys()
+from simulator.inputs import pool_traffic
+assert "simulator.importers.proxies" in sys.modules and "simulator.importers.logs" not in sys.modules
+""")
+
+
 @pytest.mark.proof
 def test_registry_is_complete_although_systems_load_on_demand():
     keys = sorted(path.parent.name for path in (ROOT / "simulator/systems").glob("*/__init__.py"))

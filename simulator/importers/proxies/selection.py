@@ -18,6 +18,7 @@ Words = Sequence[str]
 DataPath = tuple[str | int, ...]
 """The keys and indices that lead to a value: its file, its YAML document, and on within that."""
 _NAMES_LISTED = 30
+_ONE_FILE = Places()
 _URL = re.compile(r"^[a-z0-9]+://(?:.*@)?([^/?]+).*", re.I | re.S)
 _SOCKET = re.compile(r"/|(?:[a-z0-9]+://)?(?:unix(?:\+h2c)?(?::?/|@)|abns@)", re.I)
 _PORT = re.compile(r"(?<!:):[\d-]+$")
@@ -71,7 +72,7 @@ class Selection:
     log_formats: list[str] = field(default_factory=list)
     host: str = ""
     is_https: bool = False
-    places: Places = field(default_factory=Places)
+    places: Places = _ONE_FILE
     routes: "list[Selection]" = field(default_factory=list)
     position: int | None = None
     is_fixed: bool = False

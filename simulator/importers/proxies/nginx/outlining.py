@@ -1,6 +1,7 @@
 """Writes the outline of each pool of a file, in time that depends on the pool's own routes."""
 
 from collections.abc import Container, Iterator, Mapping, Sequence
+from functools import lru_cache
 from itertools import islice
 
 from simulator.importers.proxies.nginx import vocabulary
@@ -66,7 +67,7 @@ class _Level:
         is_route = not names.isdisjoint(vocabulary.PASSES)  # then it gets lines anyway, and each location must undo them
         for position, node in enumerate(nodes):
             if node.name == "location" and not is_route:
-                for obstacle in _list_obstacles(node):
+                for obstacle in _list_obstacles(tuple(words[0] for _, words in _outline([node], {}))):
                     self._by_obstacle.setdefault(obstacle, []).append(position)
             elif node.name != "server" and any(_outline([node], {})):
                 self._common.append(position)
@@ -80,10 +81,12 @@ class _Level:
         return [self._nodes[position] for position in sorted(chosen)]
 
 
-def _list_obstacles(location: Node) -> set[_Obstacle]:
-    directives = [Directive(scope="outline", words=[words[0]]) for _, words in _outline([location], {})]
-    inherited = {(route.module, key) for route in list_passes(directives) for key in DEFAULTS if key not in route.settings}
-    return inherited | {("include",) for directive in directives if directive.words == ["include"]}
+@lru_cache(maxsize=256)
+def _list_obstacles(names: tuple[str, ...]) -> frozenset[_Obstacle]:
+    """names: those of the lines in a location's outline. A file has few such shapes."""
+    routes = list_passes([Directive(scope="outline", words=[name]) for name in names])
+    inherited = [(route.module, key) for route in routes for key in DEFAULTS if key not in route.settings]
+    return frozenset([*inherited, *[("include",)] * ("include" in names)])
 
 
 def _outline(nodes: list[Node], roles: Mapping[int, str]) -> Iterator[Line]:

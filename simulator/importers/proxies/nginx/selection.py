@@ -26,7 +26,7 @@ from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
 from simulator.importers.proxies.selection import Original, Selection, Words, choose, may_hide_servers
 from simulator.importers.proxies.source import syntax_error
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, Scope
+from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, Finding, Scope
 
 _CONTAINERS = ("http", "stream", "server", "location", "if", "limit_except")
 _OTHERS_LISTED = 20
@@ -50,6 +50,7 @@ class Configuration:
         self._zones: dict[tuple[str, str], Node] = {}
         self._reusing: dict[Socket, Node] = {}
         self._log_formats: list[str] = []
+        self._others: dict[str, Finding] = {}
         for node, _ in nodes:
             self._index(node)
 
@@ -115,10 +116,16 @@ class Configuration:
         self._add_doubts(selection, context, routes)
         if not upstream and not may_be_upstream(name, context, self._top):
             _add_move(selection, self._mover.list_lines(routes))
-        for other in islice((other for other in self._names if other != name and not (upstream and "$" in other)), _OTHERS_LISTED):
-            node = (self._upstreams.get(other) or self._routes[other][0]).node
-            selection.findings.append(finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line))
+        others = (other for other in self._names if other != name and not (upstream and "$" in other))
+        selection.findings += map(self._report_other, islice(others, _OTHERS_LISTED))
         return selection
+
+    def _report_other(self, name: str) -> Finding:
+        """The report of every pool has the same few of these."""
+        if name not in self._others:
+            node = (self._upstreams.get(name) or self._routes[name][0]).node
+            self._others[name] = finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line)
+        return self._others[name]
 
     def _rank(self, name: str, position: int) -> tuple[bool, int, bool]:
         """Lower for a route that is likely to carry more traffic."""

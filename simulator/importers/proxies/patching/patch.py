@@ -1,7 +1,6 @@
 """The patch that gives a proxy's file the options of a fix. It is read back before it is handed out."""
 
 import posixpath
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -17,18 +16,18 @@ from simulator.importers.proxies.patching import lines
 from simulator.importers.proxies.patching.envoy_files import edit_files
 from simulator.importers.proxies.patching.hunks import write_diff
 from simulator.importers.proxies.patching.new_servers import LEFT_OUT, activate_servers, mark_servers, show_servers
-from simulator.importers.proxies.patching.quoting import FileDiff, list_private_words
+from simulator.importers.proxies.patching.quoting import FileDiff
 from simulator.importers.proxies.patching.record import check_origin
 from simulator.importers.proxies.patching.rereading import UNVERIFIED, Reread, has_planned_routes, reread_pool
 from simulator.importers.proxies.patching.text import Files, Source, make_relative
 from simulator.importers.proxies.patching.unsharing import list_copies
+from simulator.importers.proxies.patching.versions import Versions, derive_settings, split_dump
 from simulator.importers.proxies.plan import Plan
 from simulator.importers.proxies.pools import survey_pools
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.read_back import import_again, origin_of, plan_patch
 from simulator.importers.proxies.scenario import config_of
-from simulator.importers.proxies.selection import Original
-from simulator.importers.proxies.setup import MAIN, ProxySetup, parse_files
+from simulator.importers.proxies.setup import MAIN, ProxySetup
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
@@ -42,8 +41,7 @@ _SHARED = N_(
 _COPIED = N_("Settings that this upstream shared with {name} were copied, so later changes to the shared ones no longer reach it.")
 _BARE = N_("Some changes have no context, because the next line may hold a secret. Use patch -p1, or git apply --unidiff-zero.")
 _STYLES = {"nginx": lines.NGINX, "haproxy": lines.HAPROXY, "caddy": lines.CADDY, "traefik": lines.YAML}
-_DUMP_HEADER = re.compile(rb"^# configuration file (.+):[ \t]*\r?\n", re.M)
-_OTHERS_COMPARED, _COPIES_TRIED = 50, 30
+_COPIES_TRIED = 30
 
 
 class Patch(NamedTuple):
@@ -72,7 +70,7 @@ class _Version(NamedTuple):
 
 def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup, name: str) -> Patch:
     """The patch towards `config`, a result of `read_back`. name: the main file's path in the diff. Raises Mistake."""
-    written = Patcher(document, config_of(config), follow_scenario(setup, document), make_relative(name)).write()
+    written = Patcher(document, config_of(config), follow_scenario(setup, document), make_relative(name), Versions(setup)).write()
     return Patch(written.diff, written.notes, Source(setup.files[MAIN]).encoding)
 
 
@@ -100,17 +98,20 @@ class Patcher:
     patched: what another patch has made of them.
     """
 
-    def __init__(self, document: ScenarioDocument, wanted: Config, setup: ProxySetup, name: str, patched: Files | None = None) -> None:
+    def __init__(
+        self, document: ScenarioDocument, wanted: Config, setup: ProxySetup, name: str, versions: Versions, patched: Files | None = None
+    ) -> None:
         self._document, self._wanted, self._setup, self._name = document, wanted, setup, name
+        self._versions = versions
         is_dump = any(original.file not in setup.files for original in setup.selection.originals)
-        originals = _split_dump(setup.files[MAIN]) if is_dump else setup.files
+        originals = split_dump(setup.files[MAIN]) if is_dump else setup.files
         self._files = patched or originals
-        self._old = self._parse(self._files)
+        self._old = self._versions.parse(self._files)
         if patched:
             self._setup = replace(setup, configuration=self._old, selection=reread_pool(setup, self._old).selection, files=patched)
         stored_edits = PRODUCTS[setup.product].edits(plan_patch(document, wanted)[0])
         public = [setup.selection.host, *(edit.add for edit in stored_edits)]  # a new health check sends the site's name
-        self._private = list_private_words(originals.values(), " ".join(public))
+        self._private = versions.list_private_words(originals, " ".join(public))
 
     def write(self) -> Written:
         """The diff and notes on it. Raises Mistake."""
@@ -136,9 +137,9 @@ class Patcher:
         return written
 
     def _derive_all(self, files: Files) -> dict[str, object]:
-        configuration = self._parse(files)
+        configuration = self._versions.parse(files)
         setups = (ProxySetup(self._setup.product, configuration, selection) for selection in survey_pools(configuration).used)
-        return {setup.upstream: _derive_settings(setup) for setup in setups}
+        return {setup.upstream: derive_settings(setup) for setup in setups}
 
     def _change_files(self) -> tuple[_Version, list[Phrase]]:
         """The files with the wanted options for this upstream and the old ones for all others, and notes on that. Raises Mistake."""
@@ -160,7 +161,7 @@ class Patcher:
         plan, _goal = plan_patch(self._document, self._wanted, self._setup)
         for files in islice(list_copies(self._setup.product, plan, self._files), _COPIES_TRIED):
             with suppress(Mistake):
-                copied = self._parse(files)
+                copied = self._versions.parse(files)
                 setup = ProxySetup(self._setup.product, copied, reread_pool(self._setup, copied).selection, files)
                 after = self._edit_files(setup, files)
                 if self._find_harmed(after) is None:
@@ -180,7 +181,7 @@ class Patcher:
         after = new | {path: diff.after for path, diff in diffs.items()}
         after |= {MAIN: rejoin_files(files[MAIN], after)} if new is not files else {}
         shown = {path: show_servers(after[path]) for path in files}
-        self._parse(shown)
+        self._versions.parse(shown)
         if is_whole:
             self._verify(self._reread({path: activate_servers(content) for path, content in after.items()})[1])
         names, places = self._name_files(changed)
@@ -196,9 +197,6 @@ class Patcher:
         sentence = N_("Apply this patch in {folder}, to the files that nginx -T printed. If one is a link, enter its target's name below.")
         return [posixpath.relpath(posixpath.join("/", path), folder) for path in paths], [Phrase(sentence, folder=folder)]
 
-    def _parse(self, files: Files) -> Configuration:
-        return parse_files(dict(files) if MAIN in files else {MAIN: _join_dump(files)}, self._setup.include_root)[1]
-
     def _find_harmed(self, files: Files) -> str | None:
         """What the changes reach although they should not."""
         plan, _goal = plan_patch(self._document, self._wanted, self._setup)
@@ -206,11 +204,11 @@ class Patcher:
         if not has_planned_routes(self._setup.product, plan, reread):
             return Phrase(N_("another route"))
         self._verify(reread)
-        return self._find_changed_other(new)
+        return self._versions.find_changed_other(self._setup, self._old, new)
 
     def _reread(self, files: Files) -> tuple[Configuration, Reread]:
         with suppress(Mistake):
-            new = self._parse(files)
+            new = self._versions.parse(files)
             return new, reread_pool(self._setup, new)
         raise Mistake("file", UNVERIFIED)
 
@@ -222,16 +220,6 @@ class Patcher:
                 return
         raise Mistake("file", UNVERIFIED)
 
-    def _find_changed_other(self, new: Configuration) -> str | None:
-        own = _list_common(self._setup)
-        for name in [name for name in self._old.names() if name != self._setup.upstream][:_OTHERS_COMPARED]:
-            with suppress(Mistake):  # it cannot be read, or has another name now
-                before, after = (ProxySetup(self._setup.product, each, each.select(name)) for each in (self._old, new))
-                is_other = before.selection.addresses == after.selection.addresses and not any(each in own for each in _list_common(before))
-                if is_other and _derive_settings(before) != _derive_settings(after):
-                    return name
-        return None
-
 
 def _mark_servers(product: ProductKey, without: Files, whole: Files) -> Files | None:
     """None unless the new servers are whole lines in a syntax that has comments."""
@@ -241,18 +229,6 @@ def _mark_servers(product: ProductKey, without: Files, whole: Files) -> Files | 
         return None
     marked = {path: result for path, content in whole.items() if (result := mark_servers(without[path], content)) is not None}
     return marked if len(marked) == len(whole) else None
-
-
-def _derive_settings(setup: ProxySetup) -> object:
-    derived = setup.derive()
-    return derived.options, derived.servers, derived.routes
-
-
-def _list_common(setup: ProxySetup) -> list[tuple[int, Original]]:
-    """Upstreams that have one of these in common serve the same requests: a composed service and its parts, or weighted clusters."""
-    keys = {"traefik": ("server", "router"), "envoy": ("route", "tcp_proxy")}.get(setup.product, ())
-    pairs = zip(setup.selection.directives, setup.selection.originals, strict=True)
-    return [(directive.line, original) for directive, original in pairs if directive.words[0] in keys]
 
 
 def _edit(setup: ProxySetup, plan: Plan, files: Files) -> Iterator[tuple[str, bytes]]:
@@ -272,13 +248,3 @@ def _split_joined(files: Files) -> Files:
     if not parts or not parts.keys() <= files.keys():
         return files
     return {path: content for path, content in (files | parts).items() if path != MAIN}
-
-
-def _split_dump(content: bytes) -> Files:
-    """nginx -T prints a line end after each file."""
-    _, *parts = _DUMP_HEADER.split(re.sub(rb"(?m)^nginx: .*\n", b"", content))
-    return {path.decode("utf-8", "replace"): re.sub(rb"\r?\n\Z", b"", text) for path, text in zip(parts[0::2], parts[1::2], strict=True)}
-
-
-def _join_dump(files: Files) -> bytes:
-    return b"".join(b"# configuration file %s:\n%s\n" % (path.encode(), content) for path, content in files.items())

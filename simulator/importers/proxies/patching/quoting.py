@@ -25,14 +25,15 @@ _REACH = 60
 _PLACES_TRIED = 40
 
 
-def list_private_words(files: Iterable[bytes], public: str) -> set[bytes]:
-    """The words that occur only in lines that may be secret. public: text that is known to have no secret."""
+def list_private_words(files: Iterable[bytes]) -> set[bytes]:
+    """The words that occur only in lines that may be secret."""
     lines = {line for content in files for line in split_lines(content)}
     quotable = set(filter(harmless.is_quotable, lines))
-    return _list_words(lines - quotable) - _list_words([*quotable, public.encode()])
+    return list_words(lines - quotable) - list_words(quotable)
 
 
-def _list_words(lines: Iterable[bytes]) -> set[bytes]:
+def list_words(lines: Iterable[bytes]) -> set[bytes]:
+    """Those of all lines."""
     return {word for line in lines for word in re.findall(rb"[\w\x80-\xff-]+", line)}
 
 
@@ -66,7 +67,7 @@ class FileDiff:
             for index, line in enumerate(self._old[change.start : change.end + (change.end not in bare)], change.start):
                 if not self._may_quote(line, private):
                     raise syntax_error(name, index + 1, _CHANGED if index < change.end else _BELOW)
-            if private & _list_words(line for line in map(activate_servers, change.lines) if not self._is_quotable(line)):
+            if private & list_words(line for line in map(activate_servers, change.lines) if not self._is_quotable(line)):
                 raise Mistake("file", _COPIED)
         shown = [change._replace(lines=list(map(show_servers, change.lines))) for change in self._changes]
         return write_hunks(name, self._old, shown, self._is_harmless, bare)
@@ -86,7 +87,7 @@ class FileDiff:
             below = self._old[-1:]  # it gets a line end
         shown = list(takewhile(self._is_harmless, below))
         above = list(takewhile(self._is_harmless, self._old[max(position - CONTEXT, 0) : position][::-1]))
-        has_words = bool(_list_words([*shown, *above[: len(shown) or CONTEXT]]))
+        has_words = bool(list_words([*shown, *above[: len(shown) or CONTEXT]]))
         return not all(map(self._is_quotable, below[:1])), bool(below) and not shown, not has_words
 
     def _move(self, insertion: Change) -> None:

@@ -3,9 +3,11 @@
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.importers.proxies.patching.patch import Patch, Patcher, follow_scenario
 from simulator.importers.proxies.patching.text import Source, make_relative
+from simulator.importers.proxies.patching.versions import Versions
 from simulator.importers.proxies.read_back import origin_of
 from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.scenario import config_of
@@ -25,14 +27,16 @@ class PoolFix(NamedTuple):
     config: Mapping[str, object]
 
 
+@rare_collections()
 def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch:
     """A pool that cannot be patched is left out with a note. name: the main file's path in the diff. Raises Mistake if none can be."""
     setups = [follow_scenario(_find_pool(setup, fix), fix.document) for fix in fixes]
     patchers: list[Patcher] = []
+    versions = Versions(setup)
     files, notes, errors = None, [], []
     for fix, pool in zip(fixes, setups, strict=True):
         try:
-            patcher = Patcher(fix.document, config_of(fix.config), pool, make_relative(name), files)
+            patcher = Patcher(fix.document, config_of(fix.config), pool, make_relative(name), versions, files)
             written = patcher.write()
         except Mistake as error:
             errors.append(error)
