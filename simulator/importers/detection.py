@@ -7,7 +7,6 @@ from typing import BinaryIO, Literal, NamedTuple
 from simulator.importers import archives, otlp_wire, proxy_signs, trace_signs
 from simulator.importers.compression import peek
 from simulator.importers.decoding import CHUNK, decode_head
-from simulator.importers.deferred import proxies
 from simulator.importers.unsupported import KINDS, unsupported_kind
 from simulator.importers.workload_kinds import WORKLOADS
 from simulator.scenarios.mistake import Mistake
@@ -59,8 +58,10 @@ def is_proxy_config(file: BinaryIO, filename: str) -> bool:
 
 def is_proxy_archive(file: BinaryIO) -> bool:
     """Whether the file is an archive of a proxy's folder. Rewinds it."""
+    from simulator.importers.proxies import unpack_uploads  # the other checks load no importer
+
     try:
-        return archives.is_archive(file) and bool(proxies.unpack_uploads([("", file)]))
+        return archives.is_archive(file) and bool(unpack_uploads([("", file)]))
     except Mistake:
         return False
     finally:
