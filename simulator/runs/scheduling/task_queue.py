@@ -58,7 +58,7 @@ def queue_again(task: str, *arguments: str | int) -> None:
 
 
 def count_chains(row: StudyRow) -> int:
-    """The chains for a new stage. More than there are cores would end no sooner, and each process would prepare the study again."""
+    """The chains for its current stage. More than there are cores would end no sooner, and each process would prepare the study again."""
     return int(min(CHAINS, row.stage_slots, workers.count_cores() or CHAINS))
 
 

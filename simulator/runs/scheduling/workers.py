@@ -50,14 +50,23 @@ def live_count() -> int:
     if silent():
         return 0
     if time.monotonic() - checked_at >= CACHE_S:
-        count = _count_live(KEY)
+        try:
+            seconds, _micros = connection().time()
+            count = int(connection().zcount(KEY, seconds - TIMEOUT_S, "+inf"))
+        except redis.RedisError:
+            failed()
+            count = 0
         _known[0] = count, time.monotonic()
     return count
 
 
 def count_cores() -> int:
-    """The number of jobs that the live workers can compute at once."""
-    return 0 if silent() else _count_live(CORES)
+    """The jobs that the workers can compute at once; 0 if that is unknown. A dead worker counts until another's heartbeat removes it."""
+    try:
+        return 0 if silent() else int(connection().zcard(CORES))
+    except redis.RedisError:
+        failed()
+        return 0
 
 
 def spend(task: str, seconds: float) -> None:
@@ -86,12 +95,3 @@ def unattended(row: Run | StudyRow) -> bool:
 def has_attendance_changed(row: Run) -> bool:
     """Whether the answer of `unattended` that is cached on `row` is out of date."""
     return "unattended" in row.__dict__ and row.__dict__["unattended"] != (live_count() == 0)
-
-
-def _count_live(key: str) -> int:
-    try:
-        seconds, _micros = connection().time()
-        return int(connection().zcount(key, seconds - TIMEOUT_S, "+inf"))
-    except redis.RedisError:
-        failed()
-        return 0

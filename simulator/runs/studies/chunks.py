@@ -8,9 +8,8 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from simulator.runs.models import Chunk, StudyRow
-from simulator.runs.scheduling import leased_work, long_steps
+from simulator.runs.scheduling import leased_work, long_steps, task_queue
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, lease, still_active
-from simulator.runs.scheduling.task_queue import CHAINS
 
 GROWTH = 4
 """A chunk is at most this many times as large as all finished ones together, because the cost of a task is not yet known."""
@@ -52,7 +51,8 @@ def choose_size(row: StudyRow) -> int:
     left = row.stage_slots - row.claimed
     fitting = max(1, int(leased_work.STEP_S / max(row.slot_s, 1e-6))) if row.slot_s else 1
     fitting = min(fitting, GROWTH * max(1, row.progress), left)
-    return int(min(fitting, max(-(-left // CHAINS), fitting // LEAST_SHARE)))
+    share = -(-left // task_queue.count_chains(row))
+    return int(min(fitting, max(share, fitting // LEAST_SHARE)))
 
 
 def _create(row: StudyRow) -> Chunk | None:
