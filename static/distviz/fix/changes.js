@@ -40,7 +40,7 @@ export function ChangesCard({ search, fix, view, changeView, actions }) {
     <small>
       ${
         product
-          ? t("Addresses and host names are placeholders here. The patch keeps those of your file.")
+          ? t("This is an outline. The patch keeps the addresses and host names of your file.")
           : t("Options are named as in the scenario's file.")
       }
     </small>
