@@ -203,7 +203,8 @@ def test_partial_answers_grow_cell_by_cell(start, who, experiment_steps):
 
 
 @pytest.mark.proof
-def test_only_what_changed_is_sent_again(start, who, experiment_steps):
+def test_only_what_changed_is_sent_again(start, who, experiment_steps, monkeypatch):
+    monkeypatch.setattr(chunks, "choose_size", lambda _row: 1)  # otherwise a fast machine finishes within twelve steps
     experiment = start()
     for _step in range(12):
         step_experiment(*experiment_steps.pop(0))
