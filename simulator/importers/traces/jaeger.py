@@ -48,8 +48,9 @@ def _span(data: dict[str, object], process: dict[str, object]) -> Span:
     kind, trace = span_kind(tags.get("span.kind")), _id(data, "trace")
     parent, links = _references(data, trace)
     service, operation = name(process.get("serviceName")) or "unknown", name(data.get("operationName"))
+    start_ns, end_ns = interval(start, duration)
     stated = read_attributes(kind, tags, process_of(dictionary(process.get("tags"))))
-    return Span(trace, _id(data, "span"), parent, service, operation, kind, *interval(start, duration), has_failed(tags), links, *stated)
+    return Span(trace, _id(data, "span"), parent, service, operation, kind, start_ns, end_ns, has_failed(tags), links, *stated)
 
 
 def _id(data: dict[str, object], of: str) -> str:

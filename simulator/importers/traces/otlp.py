@@ -27,6 +27,7 @@ def resource(data: dict[str, object]) -> Iterator[Span]:
 
 def _span(data: dict[str, object], service: str, process: Origin) -> Span:
     start, end = nanoseconds(data.get("startTimeUnixNano"), 1), nanoseconds(data.get("endTimeUnixNano"), 1)
+    start_ns, end_ns = interval(start, (end or 0) - (start or 0))
     failed = str(dictionary(data.get("status")).get("code")) in ("2", "2.0", "STATUS_CODE_ERROR")
     links = tuple((hexadecimal(link.get("traceId")), hexadecimal(link.get("spanId"))) for link in dictionaries(data.get("links")))
     kind, tags = span_kind(data.get("kind")), dictionary(data.get("attributes"))
@@ -37,7 +38,8 @@ def _span(data: dict[str, object], service: str, process: Origin) -> Span:
         service,
         name(data.get("name")),
         kind,
-        *interval(start, (end or 0) - (start or 0)),
+        start_ns,
+        end_ns,
         failed or has_failed(tags),
         links,
         *read_attributes(kind, tags, process, data.get("traceState")),

@@ -75,5 +75,6 @@ def _span(
 ) -> Span:
     service, operation = name(local.get("serviceName")) or "unknown", name(data.get("name"))
     trace, own_id, parent = hexadecimal(data.get("traceId")), hexadecimal(data.get("id")), hexadecimal(data.get("parentId"))
+    start_ns, end_ns = interval(start, duration)
     stated = read_attributes(kind, {"peer.service": remote.get("serviceName")} | tags, process_of(local | tags))
-    return Span(trace, own_id, parent, service, operation, kind, *interval(start, duration), has_failed(tags), (), *stated)
+    return Span(trace, own_id, parent, service, operation, kind, start_ns, end_ns, has_failed(tags), (), *stated)
