@@ -1,6 +1,6 @@
 """The supported proxies, each as the functions that read and write its configuration."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from importlib import import_module
 from pathlib import Path
 from typing import NamedTuple, Protocol, cast, get_args
@@ -14,7 +14,7 @@ from simulator.scenarios.proxy_origin import Directive, ProductKey
 SERVER_KEYS = ("server", "endpoint")
 
 
-class Configuration(Router, Protocol):
+class Configuration(Router, Hashable, Protocol):
     """A parsed file."""
 
     def names(self) -> list[str]:

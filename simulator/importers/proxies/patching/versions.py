@@ -1,7 +1,6 @@
 """Reads the versions of a configuration that a patch passes through. Each is checked several times, also by the next pool's patcher."""
 
 import re
-from collections.abc import Callable
 from contextlib import suppress
 from functools import cache, lru_cache
 
@@ -23,8 +22,7 @@ class Versions:
     def __init__(self, setup: ProxySetup) -> None:
         self._setup = setup
         self._parse = lru_cache(_VERSIONS_KEPT)(self._parse_contents)
-        kept = lru_cache(_VERSIONS_KEPT * _OTHERS_COMPARED)
-        self._select: Callable[[Configuration, str], ProxySetup] = kept(self._select_pool)
+        self._select = lru_cache(_VERSIONS_KEPT * _OTHERS_COMPARED)(self._select_pool)
         self._list_private = cache(list_private_words)
 
     def parse(self, files: Files) -> Configuration:
