@@ -39,9 +39,9 @@ def read_architecture(
     pools: Pools = None,
 ) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
     """The kind of the file, its scenario and the remarks on it. Needs no database."""
-    if detection.is_proxy_config(file, filename):
+    kind = detection.kind_of_file(file, filename)
+    if kind != "traces" and detection.is_proxy_config(file, filename):
         raise Mistake("file", WRONG_ENDPOINT, status=415)
-    kind = detection.kind_of_file(file, filename) or "traces"
-    return kind, *uploads.scenario_of_file(
+    return kind or "traces", *uploads.scenario_of_file(
         file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s, threads=threads, pools=pools
     )

@@ -94,8 +94,10 @@ def find_kind(path: Path) -> str | None:
         file.seek(0)
         if is_proxy_config(file, path.name):
             return "proxy"
-        by_content, by_name = supported_kind(file, ""), kind_of_file(file, path.name)
-    return by_content or (by_name if by_name and not _refusal(path, by_name) else None)  # not every YAML file is a Compose file
+        if by_content := supported_kind(file, ""):
+            return by_content
+        by_name = kind_of_file(file, path.name)
+    return by_name if by_name and not _refusal(path, by_name) else None  # not every YAML file is a Compose file
 
 
 def _is_log(path: Path) -> bool:

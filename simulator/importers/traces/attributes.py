@@ -143,8 +143,8 @@ def has_failed(tags: Mapping[str, object]) -> bool:
 
 def _first(tags: Mapping[str, object], names: tuple[str, ...]) -> str:
     for name in names:
-        if tags.get(name):
-            return scalar(tags[name])
+        if name in tags and (value := tags[name]):
+            return scalar(value)
     return ""
 
 

@@ -53,9 +53,7 @@ def nanoseconds(value: object, unit: int) -> int | None:
             value = int(value) if value.isdecimal() else Decimal(value)
         except (InvalidOperation, ValueError):
             return None
-    if isinstance(value, bool) or not isinstance(value, (int, Decimal)):
-        return None
-    if (isinstance(value, Decimal) and not value.is_finite()) or not 0 <= value < _LATEST:
+    if not (type(value) is int or (type(value) is Decimal and value.is_finite())) or not 0 <= value < _LATEST:
         return None
     time = int(value * unit)
     return time if time < _LATEST else None

@@ -14,7 +14,7 @@ from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.steps import Call, Samples, Step, calls_in
 from simulator.importers.traces.strays import find_strays
-from simulator.importers.traces.trees import trees
+from simulator.importers.traces.trees import take_apart, trees
 from simulator.importers.traces.visits import Activity, Visit, Visits
 from simulator.scenarios.mistake import Phrase
 
@@ -84,6 +84,7 @@ def call_graph(spans: Iterable[Span]) -> CallGraph:
     strays = find_strays(every_root)
     roots = [root for root in every_root if root not in strays]
     visits = Visits(roots)
+    take_apart(every_root)
     check_graph(visits.of)
     endpoints = {key: _endpoint(key, visits.of[key]) for key in sorted(visits.of)}
     services = sorted({service for service, _name in endpoints})

@@ -76,10 +76,12 @@ def _limited(spans: Iterator[tuple[str, Span]], limit: int) -> Iterator[tuple[st
             second_side = tool == "Zipkin" and (span.trace, span.id) == previous  # one Zipkin v1 record may yield two spans
             previous = None if second_side else (span.trace, span.id)
             count += not second_side
-            check_spans(count, limit)
+            if count > limit:
+                break
             yield tool, span
     except RecursionError:  # a value that was just shallow enough to be parsed
         raise too_deep() from None
+    check_spans(count, limit)
 
 
 def _spans(values: Iterator[object]) -> Iterator[tuple[str, Span]]:

@@ -68,6 +68,16 @@ def subtree(root: Node) -> Iterator[Node]:
         nodes += reversed(node.children)
 
 
+def take_apart(roots: list[Node]) -> None:
+    """Remove the references between the nodes, which are then freed at once instead of by the cycle collector."""
+    pending = roots.copy()
+    while pending:
+        node = pending.pop()
+        pending += node.children
+        node.children.clear()
+        node.followers.clear()
+
+
 def _order(node: Node) -> tuple[int, int, str, str, str]:
     return node.start_ns, -node.end_ns, node.span.service, node.span.operation, node.span.id
 

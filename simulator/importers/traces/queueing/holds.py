@@ -3,6 +3,8 @@
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Sequence
+from itertools import count, repeat
+from operator import attrgetter, sub
 from typing import NamedTuple, TypeVar, cast
 
 import numpy as np
@@ -24,6 +26,7 @@ Subject = TypeVar("Subject", str, Link)
 MIN_HOLDS = 100
 """Fewer show no limit."""
 _MAX_PIECES = 8
+_SIDES = attrgetter("start_ns"), attrgetter("end_ns")
 
 
 class Hold(NamedTuple):
@@ -252,8 +255,8 @@ class Holds:
 def _join(pieces: list[Hold], end_ns: int) -> Hold:
     """Pieces of work as one, whose kind is its place among the calls."""
     first = pieces[0]
-    key, _name, after = cast(tuple[Hashable, ...], first.kind)
-    slots = tuple([piece.inside[0] for piece in pieces]) if pieces[1:] else first.inside
+    key, _name, after = cast("tuple[Hashable, ...]", first.kind)
+    slots = tuple([piece.inside[0] for piece in pieces]) if len(pieces) > 1 else first.inside
     return Hold(first.start_ns, end_ns, first.origin, (key, after), first.visit, None, slots)
 
 
@@ -262,7 +265,7 @@ class Axis:
 
     def __init__(self, holds: Sequence[Hold], grouping: Grouping | None):
         self._of = grouping.of if grouping else {}
-        starts, ends = [hold.start_ns for hold in holds], [hold.end_ns for hold in holds]
+        starts, ends = (list(map(side, holds)) for side in _SIDES)
         self._zero = min(starts)
         self._length = 3.0 * (max(ends) - self._zero + 1)
         shifts = self._shifts(holds)
@@ -273,11 +276,10 @@ class Axis:
         """The starts (0) or ends (1) of holds."""
         if holds is self._holds:
             return self._times[side]
-        return self._since_zero([hold.end_ns if side else hold.start_ns for hold in holds]) + self._shifts(holds)
+        return self._since_zero(list(map(_SIDES[side], holds))) + self._shifts(holds)
 
     def _since_zero(self, times_ns: list[int]) -> Times:
-        zero = self._zero
-        return np.array([time_ns - zero for time_ns in times_ns], float)
+        return np.fromiter(map(sub, times_ns, repeat(self._zero)), float, len(times_ns))
 
     def _shifts(self, holds: Sequence[Hold]) -> Times:
         if not any(self._of.values()):
@@ -288,5 +290,5 @@ class Axis:
 
 def kinds(holds: Iterable[Hold]) -> Counts:
     """The kinds as numbers."""
-    numbers: dict[Hashable, int] = {}
-    return np.array([numbers.setdefault(hold.kind, len(numbers)) for hold in holds], np.int64)
+    numbers: defaultdict[Hashable, int] = defaultdict(count().__next__)
+    return np.fromiter(map(numbers.__getitem__, map(attrgetter("kind"), holds)), np.int64)

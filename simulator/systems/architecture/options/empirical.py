@@ -20,7 +20,7 @@ _LONGEST_MS = 86_400_000
 def numbers(text: str) -> list[float]:
     """The numbers of a list of samples. It is stored as text, so that forms and experiments see one option and not thousands."""
     try:
-        return [float(word) for word in text.split()]
+        return list(map(float, text.split()))
     except ValueError:
         return [-1.0]
 
