@@ -33,7 +33,7 @@ class _Batch(NamedTuple, Generic[TaskT]):
 
 
 def run_locally(job: Job[PlanT, TaskT, ResultsT, VerdictT], jobs: int | None, at_once: bool) -> None:
-    """Run all stages in one pool. Too much work is refused before the first."""
+    """Run all stages in one pool. Raises TooMuchWork before the first."""
     study = job.study
     check_loads(study.list_loads(), study.inputs)
     with Pool(jobs, at_once) as pool, _share(study, pool.jobs) as path, compile_on_demand():

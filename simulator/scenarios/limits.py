@@ -7,7 +7,7 @@ from math import isinf
 from simulator.engine.cost import MB, NODES_AT_MOST, Cost
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Mistake, Phrase, TooMuchWork
 from simulator.scenarios.size import naming_fields
 
 INTERPRETER_MB = 250
@@ -54,6 +54,6 @@ def check_limits(document: ScenarioDocument, inputs: Mapping[str, object], limit
         raise _rejection(TOO_MUCH_TIME, cpu_s, limits.seconds, slowest)
 
 
-def _rejection(sentence: str, count: float, most: float, cost: Cost) -> Mistake:
+def _rejection(sentence: str, count: float, most: float, cost: Cost) -> TooMuchWork:
     field = f"config.{cost.option}"
-    return Mistake(field, Phrase(sentence, count=round(count), most=most, advice=Phrase(cost.advice, field=field)), status=413)
+    return TooMuchWork(field, Phrase(sentence, count=round(count), most=most, advice=Phrase(cost.advice, field=field)))

@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.limits import Limits, check_limits
 from simulator.scenarios.loads import Load, find_load
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Phrase, TooMuchWork
 from simulator.scenarios.size import find_hard_limit, naming_fields
 
 LARGEST_RUNS = 1000
@@ -31,20 +31,20 @@ TOO_MUCH_OVERLOAD = N_(
 
 
 def check_run(document: ScenarioDocument, journal: Sequence[Action], inputs: Mapping[str, object]) -> None:
-    """Raises Mistake if one run is absurd, or cannot fit into this machine's memory."""
+    """Raises TooMuchWork if one run is absurd, or cannot fit into this machine's memory."""
     check_loads([find_load(document, inputs, journal=journal)], inputs)
     check_limits(document, inputs, Limits(_measure_memory_mb(), inf), varied=bool(journal))
 
 
 def check_loads(loads: Iterable[Load], inputs: Mapping[str, object]) -> None:
-    """Raises Mistake if these runs together are absurd."""
+    """Raises TooMuchWork if these runs together are absurd."""
     total = 0.0
     for load in loads:
         if load.requests > OVERLOADED_WORK:
             _check_overload(load, inputs)
         total, most = total + load.requests, LARGEST_RUNS * find_hard_limit(load.document)
         if total > most:
-            raise Mistake("seeds", Phrase(TOO_MUCH_WORK, count=round(total), most=most), status=413)
+            raise TooMuchWork("seeds", Phrase(TOO_MUCH_WORK, count=round(total), most=most))
 
 
 def _measure_memory_mb() -> int:
@@ -57,4 +57,4 @@ def _check_overload(load: Load, inputs: Mapping[str, object]) -> None:
         overload = load.factor * document.facts.admission.overload(document.options, document.duration_ns, inputs)
     if overload > MAX_OVERLOAD:
         figures = {"count": round(overload), "most": MAX_OVERLOAD, "work": OVERLOADED_WORK, "needed": round(load.requests)}
-        raise Mistake("config", Phrase(TOO_MUCH_OVERLOAD, **figures), status=413)
+        raise TooMuchWork("config", Phrase(TOO_MUCH_OVERLOAD, **figures))

@@ -58,6 +58,17 @@ class Mistake(ValueError):
         return Mistake, (self.field, self.sentence, self.status)
 
 
+class TooMuchWork(Mistake):
+    """The work is refused for its size. Every command reports this with the exit code 2."""
+
+    def __init__(self, field: str, sentence: str):
+        super().__init__(field, sentence, status=413)
+
+    def __reduce__(self):
+        """It may be raised in a worker process."""
+        return TooMuchWork, (self.field, self.sentence)
+
+
 def kept(sentence: str) -> dict | str:
     """`sentence` as JSON that still knows its template and values."""
     if not isinstance(sentence, Phrase):

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from simulator.engine.action import Action
 from simulator.engine.words import N_
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Mistake, Phrase, TooMuchWork
 
 MAX_REQUESTS = 1_000_000_000
 MAX_EVENTS = 100_000_000
@@ -30,7 +30,7 @@ def check_size(document, actions: Iterable[Action], inputs: Mapping) -> None:
         return
     expected = expected_work(document, actions, inputs)
     if expected > most:
-        raise Mistake("duration_s", Phrase(SENTENCES[kernel], count=round(expected), most=most), status=413)
+        raise TooMuchWork("duration_s", Phrase(SENTENCES[kernel], count=round(expected), most=most))
 
 
 def expected_work(document, actions: Iterable[Action], inputs: Mapping) -> float:

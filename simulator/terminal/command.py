@@ -9,6 +9,7 @@ from contextlib import AbstractContextManager, nullcontext
 from typing import TextIO
 
 from simulator.inputs.errors import InputError
+from simulator.scenarios.mistake import TooMuchWork
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.errors import reported_errors, with_flag
 from simulator.terminal.parser import EpilogFormatter, add_standard_options, parser_class
@@ -18,18 +19,17 @@ from simulator.terminal.screen import Output, Screen, wants_no_color
 
 EXIT_CODES = """exit codes:
   0    finished, whatever the result
-  1    an unexpected exception
-  2    invalid input or command line, or too much work
+  1    invalid input, or an error
+  2    invalid command line, or too much work
   130  interrupted"""
-FAILED, INVALID_INPUT = 1, 2
-"""Exit codes. They differ in every command, so that CI can tell a broken file from a failed test."""
+TOO_MUCH_WORK = 2
 _ALL_KEYS = re.compile(r"(?P<sentence>(?P<name>.*) is neither a file nor the key of a built-in scenario\.) The keys are: (?P<keys>.*)\.")
 
 
 class CommandError(InputError):
     """Ends a command with a message and the exit code `returncode`."""
 
-    def __init__(self, message: str, returncode: int = INVALID_INPUT) -> None:
+    def __init__(self, message: str, returncode: int = 1) -> None:
         super().__init__(message)
         self.returncode = returncode
 
@@ -45,6 +45,8 @@ class TerminalCommand:
     """The end of --help, with its line breaks. A command that has one is new, and also takes options between its arguments."""
     unknown_hint = ""
     """Follows the error about an unknown argument."""
+    error_code = 1
+    """The least exit code of invalid input. It is 2 where 1 is a verdict, so that CI can tell a broken file from a failed test."""
     reword = staticmethod(with_flag)
     base_stealth_options, stealth_options = ("stdout", "stderr"), ()
     """The keywords that `call_command` accepts besides the parser's options."""
@@ -105,7 +107,7 @@ class TerminalCommand:
             message, screen = self._name_command(_with_fix(str(error))), Screen.of(errors)
             if screen.is_terminal:
                 message = "\n".join(map(screen.safe, self._shortened(message).split("\n")))
-            returncode = error.returncode if isinstance(error, CommandError) else INVALID_INPUT
+            returncode = max(self.error_code, _choose_code(error))
             raise CommandError(message, returncode=returncode).with_traceback(error.__traceback__) from None
 
     def start(self) -> Progress:
@@ -156,6 +158,16 @@ class TerminalCommand:
             return message
         hint = did_you_mean(found["name"], found["keys"].split(", "), partial=True)
         return "\n".join(filter(None, [found["sentence"], hint, f"To see all keys: {command_line(['list', *self.flags('systems')])}"]))
+
+
+def _choose_code(error: InputError) -> int:
+    """Too much work has a code of its own, whichever layers have reworded the error."""
+    cause: BaseException | None = error
+    while cause is not None:
+        if isinstance(cause, TooMuchWork | MemoryError):
+            return TOO_MUCH_WORK
+        cause = cause.__context__
+    return error.returncode if isinstance(error, CommandError) else 1
 
 
 def _with_fix(message: str) -> str:

@@ -4,8 +4,6 @@ from traceback import extract_tb, format_list
 
 from simulator.custom_systems import folder
 from simulator.custom_systems.files import is_inside
-from simulator.engine.custom.node_warnings import NodeError
-from simulator.terminal.command import FAILED, INVALID_INPUT
 
 
 def custom_traceback(error: BaseException) -> list[str]:
@@ -15,8 +13,3 @@ def custom_traceback(error: BaseException) -> list[str]:
         return []
     frames = [frame for frame in extract_tb(error.__traceback__) if loaded and is_inside(frame.filename, loaded.path)]
     return [str(sentence), *"".join(format_list(frames)).splitlines()]
-
-
-def choose_exit_code(error: BaseException) -> int:
-    """The code that `error` has in a pipe, where no traceback is shortened. A misuse of the node API is invalid input."""
-    return INVALID_INPUT if isinstance(error, NodeError) else FAILED

@@ -12,7 +12,7 @@ from simulator.terminal.errors import with_flag
 from simulator.terminal.process import INPUT_OPTIONS, flags
 from simulator.terminal.screen import Screen
 
-NOT_PASSED = 1
+NOT_PASSED, INVALID_INPUT = 1, 2
 PIPE_WIDTH = 120
 """The usual reader of a pipe is the log of a CI job."""
 _REPEATED = ("tests", "param", "load", "fault_duration", "seeds", "first_seed", *INPUT_OPTIONS, "systems", "jobs", "server")

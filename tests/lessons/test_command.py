@@ -34,7 +34,7 @@ def test_copy_writes_both_languages_and_never_overwrites(lesson, tmp_path, monke
     assert (english.read_text(), chinese.read_text(encoding="utf-8")) == (TEXT, CHINESE)
     english.unlink()
     chinese.write_text("mine")
-    assert lesson("copy", CHAPTER, folder)[0] == 2
+    assert lesson("copy", CHAPTER, folder)[0] == 1
     assert [path.read_text() for path in folder.iterdir()] == ["mine"]
 
 
@@ -70,11 +70,11 @@ def test_show_prints_a_value_for_each_run_even_if_a_claim_fails(lesson, tmp_path
 @pytest.mark.parametrize(
     ("words", "code", "message"),
     [
-        ("copy load-balancng new", 2, "Did you mean load-balancing?"),
+        ("copy load-balancng new", 1, "Did you mean load-balancing?"),
         ("copy load-balancing", 2, "CHAPTER DIR"),
-        ("copy load-balancing mine/load-balancing.en.md", 2, "Not a directory"),
-        ("check missing", 2, "missing: No such file"),
-        ("check .", 2, "has no lesson files"),
+        ("copy load-balancing mine/load-balancing.en.md", 1, "Not a directory"),
+        ("check missing", 1, "missing: No such file"),
+        ("check .", 1, "has no lesson files"),
         ("check mine --show rate", 2, "needs --step"),
         ("check mine --step other", 1, "Steps: one-server, overload, playground."),
         ("check mine --step overload --show 1/0", 1, "--show:1: "),
@@ -89,4 +89,4 @@ def test_invalid_input(lesson, tmp_path, monkeypatch, words, code, message):
 
 def test_check_looks_for_the_folder_of_custom_systems(lesson, tmp_path):
     code, output = lesson("check", write_lesson(tmp_path), "--systems", tmp_path / "absent")
-    assert code == 2 and "absent" in output
+    assert code == 1 and "absent" in output

@@ -61,13 +61,6 @@ def test_absurd_work_is_refused(call, line):
     assert refusal.value.returncode == 2
 
 
-@pytest.mark.parametrize("command", ["simulate", "compare", "experiment", "hunt", "stress", "fix"])
-def test_a_value_outside_its_range_has_the_same_code(call, command):
-    with pytest.raises(CommandError, match="duration_s") as refusal:
-        call(f"{command} one-slow-server --set duration_s=1e12")
-    assert refusal.value.returncode == 2
-
-
 @pytest.mark.parametrize(
     "line",
     [

@@ -42,7 +42,7 @@ def test_simulate_without_django_prints_what_the_management_command_prints(words
 
 def test_an_unknown_key_gets_a_suggestion_and_only_a_pipe_gets_all_keys():
     on_terminal, piped = run("simulate", "paxos-dual", terminal=True), run("simulate", "paxos-dual")
-    assert on_terminal.code == piped.code == 2
+    assert on_terminal.code == piped.code == 1
     assert "Did you mean paxos-duel?" in on_terminal.out and "distviz list" in on_terminal.out and "raft" not in on_terminal.out
     assert "raft-first-election" in piped.err
     assert r"a\x1b[2Jb" in run("simulate", "paxos-duel", "--set", "a\x1b[2Jb=1", terminal=True).out

@@ -19,7 +19,7 @@ from simulator.engine.chance import key, uniform
 from simulator.engine.clock import S
 from simulator.engine.draws import uniforms
 from simulator.engine.words import N_
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Phrase, TooMuchWork
 from simulator.scenarios.recordings.recording import COLUMNS, KEPT_REQUESTS, REPLAYED, Recording
 
 HOUR, DAY = 3600 * S, 86_400 * S
@@ -106,7 +106,7 @@ def _derive(recording: Recording, options: Mapping[str, object], seed: int, unti
     expected = expected_requests(recording, options, until_ns)
     if expected > MAX_REQUESTS:
         sentence = N_("The replay would have {count:,} requests, but the limit is {most:,}. Lower growth or duration_s.")
-        raise Mistake("config.arrivals.growth", Phrase(sentence, count=round(expected), most=MAX_REQUESTS), status=413)
+        raise TooMuchWork("config.arrivals.growth", Phrase(sentence, count=round(expected), most=MAX_REQUESTS))
     day = _part(recording, options)
     times, picked = [], []
     for cycle in range(ceil(until_ns / day.span_ns) if repeated else 1):

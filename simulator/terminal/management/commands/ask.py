@@ -11,7 +11,7 @@ from simulator.terminal.arguments import add_output, add_set, add_systems, add_w
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.import_options import IMPORT_FLAGS, add_import_options
 from simulator.terminal.process import command_line
-from simulator.terminal.suite_options import NOT_PASSED, fit_screen, reword_suite
+from simulator.terminal.suite_options import INVALID_INPUT, NOT_PASSED, fit_screen, reword_suite
 
 if TYPE_CHECKING:
     from simulator.python_api.question_results import Answer
@@ -38,6 +38,7 @@ exit codes:
   1    it reports a problem, or is a range or "Cannot tell"
   2    invalid input or command line
   130  interrupted"""
+    error_code = INVALID_INPUT
     reword = staticmethod(reword_suite)
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -8,8 +8,9 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from simulator.terminal.arguments import add_systems
-from simulator.terminal.command import FAILED, TerminalCommand
+from simulator.terminal.command import TerminalCommand
 
+FAILED, UNUSABLE = 1, 2
 FROZEN_S = 30
 """A loop inside a built-in function, such as sum(itertools.count()), cannot be interrupted. After this time the process exits."""
 
@@ -21,6 +22,7 @@ class Command(TerminalCommand):
         "Check custom systems and strategies for nondeterminism, misuse of the node API, errors under faults and invariant violations. "
         "Exit code: 0 passed, 1 failed, 2 unusable input."
     )
+    error_code = UNUSABLE
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""

@@ -14,6 +14,7 @@ from simulator.terminal.example_files import copy_example
 from simulator.terminal.fix_files import Targets, check_targets, format_apply_command, protect_inputs
 from simulator.terminal.process import INTERRUPTED, command_line
 from simulator.terminal.suite_options import (
+    INVALID_INPUT,
     NOT_PASSED,
     add_suite,
     fit_screen,
@@ -49,6 +50,7 @@ exit codes:
   1    a test still fails, or there is no verdict
   2    invalid input or command line
   130  interrupted; the best fix so far is shown, and no patch is written"""
+    error_code = INVALID_INPUT
     reword = staticmethod(reword_suite)
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -106,7 +106,7 @@ class Command(TerminalCommand):
         """Save the seed that raised `error`. On a terminal, an exception in custom code becomes a short CommandError."""
         from simulator.scenarios.mistake import Mistake
         from simulator.studies.hunt.seed_note import seed_of
-        from simulator.terminal.custom_traceback import choose_exit_code, custom_traceback
+        from simulator.terminal.custom_traceback import custom_traceback
 
         self.progress.close()
         seed = seed_of(error)
@@ -125,7 +125,7 @@ class Command(TerminalCommand):
         )
         when = f"while shrinking the fault schedule of seed {seed}" if shrinking else f"with seed {seed}"
         lines += [f"It was raised {when}. To repeat it (add --traceback for all frames):", f"  {command_line(again)}"]
-        raise CommandError("\n".join(lines), choose_exit_code(error)) from None
+        raise CommandError("\n".join(lines)) from None
 
     def _same(self) -> list[str]:
         return ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]

@@ -39,6 +39,7 @@ class Command(TerminalCommand):
         "The exit code covers all checked models: 0 if all hold, 1 if one is violated, 2 if one is undecided "
         "or the file cannot be read. With several histories, 1 takes precedence over 2, and 2 over 0."
     )
+    error_code = CODES["unknown"]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""

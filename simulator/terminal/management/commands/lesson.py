@@ -7,9 +7,10 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from simulator.terminal.arguments import add_systems, use_systems
-from simulator.terminal.command import FAILED, CommandError, TerminalCommand
+from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.process import command_line
 
+USAGE_ERROR = 2
 EPILOG = """examples:
   distviz lesson copy load-balancing my-lessons
   distviz lesson check my-lessons
@@ -17,8 +18,8 @@ EPILOG = """examples:
 
 exit codes:
   0    copied, or no error found
-  1    an error in a lesson
-  2    invalid input or command line
+  1    an error in a lesson, or invalid input
+  2    invalid command line
   130  interrupted"""
 
 
@@ -48,9 +49,9 @@ class Command(TerminalCommand):
     ) -> None:
         """Copy or check."""
         if action == "copy" and (len(names) != 2 or step or show):
-            raise CommandError("copy takes a chapter and a folder, and no options: lesson copy CHAPTER DIR")
+            raise CommandError("copy takes a chapter and a folder, and no options: lesson copy CHAPTER DIR", USAGE_ERROR)
         if show and not step:
-            raise CommandError("--show needs --step KEY.")
+            raise CommandError("--show needs --step KEY.", USAGE_ERROR)
         paths = [Path(os.path.expanduser(name)) for name in names]
         with self.start():
             if action == "copy":
@@ -78,7 +79,7 @@ class Command(TerminalCommand):
             errors += not isinstance(line, str)
             self._print(str(line))
         if errors:
-            raise CommandError(f"Found {counted(errors, 'error')}.", FAILED)
+            raise CommandError(f"Found {counted(errors, 'error')}.")
 
     def _print(self, line: str) -> None:
         with self.progress.paused():

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.arguments import add_set, add_systems, texts, use_systems
-from simulator.terminal.command import FAILED, CommandError, TerminalCommand
+from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.list_rows import Row
 from simulator.terminal.process import command_line
 
@@ -32,8 +32,8 @@ class Command(TerminalCommand):
 
 exit codes:
   0  something was listed
-  1  nothing matches
-  2  invalid input or command line"""
+  1  nothing matches, or invalid input
+  2  invalid command line"""
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -96,7 +96,7 @@ def _matching(kind: str, rows: Sequence[Row], words: Sequence[str], subject: str
     from simulator.terminal.catalogue import search_terms
 
     if not rows:
-        raise CommandError(f"{subject} has no {'planted bugs' if kind == 'bugs' else kind}.", FAILED)
+        raise CommandError(f"{subject} has no {'planted bugs' if kind == 'bugs' else kind}.")
     terms = search_terms() if words and kind == "scenarios" else {}
     contents = [_build_search_text(kind, row, terms) for row in rows]
     systems = {_folded(row["system"]) for row in rows} if kind == "scenarios" else set()
@@ -111,7 +111,7 @@ def _matching(kind: str, rows: Sequence[Row], words: Sequence[str], subject: str
     found = [row for row, content in zip(rows, contents, strict=True) if all(has_word(row, content, word) for word in wanted)]
     if not found:
         hint = _suggest_spelling(kind, rows, words, contents)
-        raise CommandError(f"No {kind} match {' '.join(words)}. {hint}".rstrip(), FAILED)
+        raise CommandError(f"No {kind} match {' '.join(words)}. {hint}".rstrip())
     return found
 
 

@@ -15,6 +15,7 @@ from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.maelstrom_command import MaelstromCommand
 from simulator.terminal.page import Page
 
+NO_VERDICT = 2
 EPILOG = """exit codes:
   0    the test is valid
   1    it is invalid, or the program broke the protocol
@@ -27,6 +28,7 @@ class Command(MaelstromCommand):
 
     help = "Test your own program, in any language, with Maelstrom's workloads."
     unknown_hint = " (put -- before arguments that are for the program)"
+    error_code = NO_VERDICT
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""

@@ -94,10 +94,10 @@ class Command(TerminalCommand):
         except (Mistake, InputError, OSError):
             raise  # each becomes one sentence
         except Exception as error:
-            from simulator.terminal.custom_traceback import choose_exit_code, custom_traceback
+            from simulator.terminal.custom_traceback import custom_traceback
 
             if self.stderr.stream.isatty() and not self.options["traceback"] and (lines := custom_traceback(error)):
-                raise CommandError("\n".join([*lines, "Add --traceback for all frames."]), choose_exit_code(error)) from None
+                raise CommandError("\n".join([*lines, "Add --traceback for all frames."])) from None
             raise
 
     def _simulate(self) -> tuple[Finished, str]:

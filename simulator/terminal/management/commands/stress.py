@@ -19,6 +19,7 @@ from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import TerminalCommand
 from simulator.terminal.process import FIND_A_FIX, command_line
 from simulator.terminal.suite_options import (
+    INVALID_INPUT,
     NOT_PASSED,
     add_suite,
     fit_screen,
@@ -54,6 +55,7 @@ exit codes:
   1    it fails a test, or there is no verdict
   2    invalid input or command line
   130  interrupted"""
+    error_code = INVALID_INPUT
     reword = staticmethod(reword_suite)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
