@@ -9,7 +9,7 @@ from pydantic import BaseModel, ValidationError
 
 from simulator.engine.words import N_
 from simulator.parts.option_error import OptionError
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Mistake, Phrase, TooMuchWork
 from simulator.scenarios.option_paths import choices_of, option_paths, unknown_field, wrong_choice, wrong_value
 from simulator.scenarios.spelling import similar
 from simulator.scenarios.wants import at, chosen, member, one_of, schema_of, tags, wants
@@ -20,6 +20,8 @@ MAX_POOLS_BYTES = 16 << 20
 MAX_DEPTH = 32
 NOT_TEXT = re.compile(r"[\x00\ud800-\udfff]")
 UNCHANGED = frozenset((int, bool, type(None)))
+LOADS = ("rate_per_s", "duration_s")
+"""The ends of the fields in which a value above the range is too much work."""
 
 
 def loaded(raw: dict | str | bytes, prefix: str = "") -> dict:
@@ -156,7 +158,9 @@ def _mistake(problems: list[dict], model: type[BaseModel], tree: dict, prefix: s
     say = _wrong_key if problem["loc"][-2:] == (problem.get("input"), "[key]") else _SENTENCES.get(problem["type"], _wrong)
     mistake = say(problem, path, (root, tree), prefix)
     if name := _component_name(root, tree, path):
-        return Mistake(mistake.field, Phrase(N_("{said} (Component: “{name}”)"), said=mistake.sentence, name=name))
+        mistake = Mistake(mistake.field, Phrase(N_("{said} (Component: “{name}”)"), said=mistake.sentence, name=name))
+    if problem["type"] == "less_than_equal" and mistake.field.endswith(LOADS):
+        return TooMuchWork(mistake.field, mistake.sentence, mistake.status)
     return mistake
 
 

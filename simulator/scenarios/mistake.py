@@ -61,12 +61,12 @@ class Mistake(ValueError):
 class TooMuchWork(Mistake):
     """The work is refused for its size. Every command reports this with the exit code 2."""
 
-    def __init__(self, field: str, sentence: str):
-        super().__init__(field, sentence, status=413)
+    def __init__(self, field: str, sentence: str, status: int = 413):
+        super().__init__(field, sentence, status)
 
     def __reduce__(self):
         """It may be raised in a worker process."""
-        return TooMuchWork, (self.field, self.sentence)
+        return TooMuchWork, (self.field, self.sentence, self.status)
 
 
 def kept(sentence: str) -> dict | str:

@@ -62,6 +62,16 @@ def test_absurd_work_is_refused(call, line):
 
 
 @pytest.mark.parametrize(
+    ("option", "code"),
+    [("--set duration_s=1e12", 2), ("--set arrivals.rate_per_s=1e9", 2), ("--rate 1e9", 2), ("--set duration_s=-1", 1)],
+)
+def test_a_load_above_its_range_is_too_much_work_and_another_value_is_invalid(call, option, code):
+    with pytest.raises(CommandError) as refusal:
+        call(f"simulate one-slow-server {option}")
+    assert refusal.value.returncode == code
+
+
+@pytest.mark.parametrize(
     "line",
     [
         f"stress calm {MANY_SERVERS} --set {RATE}=7e5 --seeds 100",
