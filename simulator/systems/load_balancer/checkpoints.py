@@ -1,7 +1,8 @@
 """Copies of large runs from just before a stress test's fault, so that the other tests of a row need not simulate that time again."""
 
 from collections.abc import Callable
-from copy import deepcopy
+from copy import copy, deepcopy
+from operator import is_
 from typing import NamedTuple
 
 from simulator.engine.replication import Order
@@ -21,7 +22,7 @@ MAX_BYTES = 64 * 2**20
 
 
 class _Checkpoint(NamedTuple):
-    """sources: the objects whose identities are in the key. Holding them keeps those unique."""
+    """key: what the run depends on, apart from its `sources`, which count only if they are the very same objects."""
 
     key: tuple[object, ...]
     sources: tuple[object, ...]
@@ -38,9 +39,10 @@ def skip_calm_start(config: Config, seed: int, order: Order, is_observed: bool, 
         return start(config, seed, order, is_observed, 0)
     sources = named(config.strategy.name), *order.inputs.values()  # a custom strategy may have been reloaded
     times = order.duration_ns, order.warm_ns, order.calm_ns, order.samples, order.late_ns, order.class_late_ns
-    key = seed, times, is_observed, [*map(id, sources)], config
-    if known := next((checkpoint for checkpoint in _checkpoints if checkpoint.key == key), None):
-        return _copy(known.run)
+    key = seed, times, is_observed, config
+    for known in _checkpoints:
+        if known.key == key and all(map(is_, known.sources, sources)):
+            return _copy(known.run)
     run = start(config, seed, order, is_observed, order.calm_ns)
     if not run.interpreted and _count_bytes(run) <= MAX_BYTES:
         _keep(_Checkpoint(key, sources, _copy(run)))
@@ -60,8 +62,10 @@ def _count_bytes(run: LoadBalancer) -> int:
 
 def _copy(run: LoadBalancer) -> LoadBalancer:
     """Nobody reads the trace of such a run."""
-    state = State(*(array.view("u1").copy().view(array.dtype) for array in run.state))  # NumPy would copy records field by field
-    shared = run.config, run.strategy, *filter(callable, vars(run).values())
-    twin = deepcopy(run, {id(value): value for value in shared} | {id(run.trace): Trace({}), id(run.state): state})
+    twin = copy(run)
+    twin.state = State(*(array.view("u1").copy().view(array.dtype) for array in run.state))  # NumPy would copy records field by field
+    twin.trace = Trace({})
+    for name in run.CHANGING:
+        setattr(twin, name, deepcopy(getattr(run, name)))
     twin.choose_kernel()  # forgets the addresses of the original's arrays
     return twin

@@ -47,6 +47,8 @@ class LoadBalancer:
 
     checks_stability = True
     is_traced = True  # False where nobody reads which Actions were done and how servers changed
+    CHANGING = ("recorder", "accounts", "shown", "told", "_agenda", "_scaler", "_standstill", "_tables", "_until")
+    """Beside `state` and `trace`, the attributes that change in place, and that a copy (checkpoints.py) therefore cannot share."""
 
     def __init__(self, config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
         self.config, self.cut, self.keep = config, cut, keep

@@ -60,6 +60,15 @@ def test_a_run_that_differs_before_the_checkpoint_does_not_use_it(other, starts)
     assert len(starts) == 3
 
 
+def test_a_copy_shares_only_what_cannot_change(starts):
+    measure("autoscaler")
+    run = checkpoints._checkpoints[0].run
+    twin = checkpoints._copy(run)
+    shared = {name for name, value in vars(run).items() if value is getattr(twin, name) and not callable(value)}
+    objects = {name for name in shared if not isinstance(getattr(run, name), int | float | str | tuple | None)}
+    assert objects == {"config", "cut", "strategy", "_addresses"}
+
+
 def test_the_oldest_checkpoints_make_room(starts, monkeypatch):
     measure(seed=1)
     monkeypatch.setattr(checkpoints, "MAX_BYTES", 2.5 * checkpoints._count_bytes(checkpoints._checkpoints[0].run))
