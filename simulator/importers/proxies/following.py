@@ -25,6 +25,7 @@ def add_siblings(plan: Plan, goal: Goal, origin: ProxyOrigin, selection: Selecti
     for position, route in others.items():
         sibling = Plan(route.directives, route.originals, PRODUCTS[origin.product].key)
         sibling.is_patch, sibling.file_text, sibling.findings = True, plan.file_text, route.findings
+        sibling.taken_names, sibling.new_names = plan.taken_names, plan.new_names
         sibling.host, sibling.is_https = route.host, route.is_https
         is_simulated = position in simulated or not simulated  # a single route stands for all
         own = None if route.is_fixed else _follow(goal, reader.main, reader.read(route.directives), is_simulated)

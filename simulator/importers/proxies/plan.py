@@ -1,6 +1,6 @@
 """Collects changes to directives, and turns them into edits of the user's file."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import count
 from typing import NamedTuple
@@ -90,6 +90,7 @@ class Plan:
 
     is_patch: a program applies the edits, so they must be complete, safe as they are, and as few as possible.
     is_incomplete: they need a block that the file lacks. file_text: that of the user's files, whose names new blocks must not take.
+    taken_names: those that the plans of other pools have for theirs. new_names: those that this plan or a sibling has chosen.
     balancers: how many the scenario has, which the user may have corrected.
     withheld: why no patch may be written, if so. It is a sentence that also says what would allow one.
     refused: the same for lines that the user copies by hand.
@@ -102,6 +103,8 @@ class Plan:
         self.notes: list[Phrase] = []
         self.is_patch = self.is_incomplete = False
         self.file_text = ""
+        self.taken_names: Collection[str] = ()
+        self.new_names: set[str] = set()
         self.balancers = 1
         self.withheld: Phrase | None = None
         self.refused: Phrase | None = None
@@ -122,7 +125,10 @@ class Plan:
 
     def choose_name(self, name: str) -> str:
         """`name` for a new block, with a number if the file has it already."""
-        return next(each for number in count(1) if (each := f"{name}{number if number > 1 else ''}") not in self.file_text)
+        numbered = (f"{name}{number if number > 1 else ''}" for number in count(1))
+        chosen = next(each for each in numbered if each not in self.taken_names and each not in self.file_text)
+        self.new_names.add(chosen)
+        return chosen
 
     def find(self, *keys: str) -> list[Step]:
         """The file's directives with one of these keys, apart from those of an outline or a move."""

@@ -1,6 +1,6 @@
 """The options that a scenario would have if its proxy's file were patched and imported again. The stored directives are enough."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from pydantic import JsonValue
 
@@ -64,15 +64,21 @@ def origin_of(document: ScenarioDocument) -> ProxyOrigin:
     return document.proxy
 
 
-def plan_patch(document: ScenarioDocument, config: Config, setup: ProxySetup | None = None, adds_servers: bool = True) -> tuple[Plan, Goal]:
-    """The changes of directives that give `config`, in the user's own words if there is a `setup`."""
+def plan_patch(
+    document: ScenarioDocument,
+    config: Config,
+    setup: ProxySetup | None = None,
+    adds_servers: bool = True,
+    taken_names: Collection[str] = (),
+) -> tuple[Plan, Goal]:
+    """The changes of directives that give `config`, in the user's own words if there is a `setup`. taken_names: see Plan."""
     origin = origin_of(document)
     product = PRODUCTS[origin.product]
     if setup:
         plan = Plan(setup.selection.directives, setup.selection.originals, product.key)
     else:
         plan = Plan(origin.directives, list_examples(origin), product.key)
-    plan.is_patch = True
+    plan.is_patch, plan.taken_names = True, taken_names
     plan.balancers = _get_options(document).balancers.count
     plan.file_text = b"\n".join(setup.files.values()).decode("latin-1") if setup else ""
     plan.learn(origin, setup.selection if setup else None)

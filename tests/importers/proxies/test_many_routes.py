@@ -4,15 +4,10 @@ import sys
 
 import pytest
 
-from simulator.importers.proxies import MAIN, parse_files
 from simulator.importers.proxies.log_routing import LogRouting
-from simulator.importers.proxies.patching import versions
-from simulator.importers.proxies.patching.several_pools import PoolFix, patch_pools
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.routing import Request
 from tests.importers.proxies.large_files import make_caddyfile, make_envoy, make_nginx
-from tests.importers.proxies.patching import fix_config, import_file
-from tests.importers.proxies.reading import read
 
 
 def count_calls(action):
@@ -55,12 +50,3 @@ def test_the_settings_of_all_routes_of_a_pool_take_linear_time():
         return count_calls(read_all)
 
     assert count(80) < 2.5 * count(40)
-
-
-def test_a_patch_for_several_pools_parses_each_state_of_the_file_once(monkeypatch):
-    text, parsed = make_nginx(3, 6), []
-    documents = {name: import_file(text, name)[0] for name in ("p0", "p1", "p2")}
-    fixes = [PoolFix(name, document, fix_config(document, "least connections")) for name, document in documents.items()]
-    monkeypatch.setattr(versions, "parse_files", lambda files, root: parsed.append(files[MAIN]) or parse_files(files, root))
-    assert patch_pools(fixes, read(text), "nginx.conf").diff.count(b"least_conn;") == 3
-    assert [content.count(b"least_conn;") for content in parsed] == [0, 1, 2, 3]

@@ -2,5 +2,6 @@
 
 patch.py plans the changes, has lines.py or tree.py find their places, and reads the result back. text.py keeps all other bytes.
 new_servers.py turns new servers into comments. quoting.py keeps lines that may be secret (harmless.py) out of the diff (hunks.py).
-versions.py parses each state of the files once, for all checks and all pools (several_pools.py).
+pool_plans.py applies the plans of several pools together. versions.py parses each state of the files once,
+for all checks and all pools (several_pools.py).
 """

@@ -1,4 +1,6 @@
-"""Applies a plan to Envoy's files one by one, since some may be JSON and others YAML."""
+"""Applies plans to Envoy's files one by one, since some may be JSON and others YAML."""
+
+from collections.abc import Iterable
 
 from pydantic import JsonValue
 
@@ -10,11 +12,12 @@ from simulator.importers.proxies.plan import Plan
 from simulator.importers.proxies.source import MAIN
 
 
-def edit_files(plan: Plan, files: Files) -> Files:
-    """The files that the plan concerns, with its changes."""
+def edit_files(plans: Iterable[Plan], files: Files) -> Files:
+    """The files that the plans concern, with their changes."""
     joined = split_files(files[MAIN])
     documents = _Documents(files | joined)
-    change_data(documents, plan)
+    for plan in plans:
+        change_data(documents, plan)
     edited = {path: documents.write(path) for path in documents}
     return {MAIN: rejoin_files(files[MAIN], joined | edited)} | {path: content for path, content in edited.items() if path not in joined}
 

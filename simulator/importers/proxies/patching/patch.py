@@ -3,7 +3,6 @@
 import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
@@ -12,26 +11,23 @@ from simulator.engine.words import N_
 from simulator.importers.diagram.common import shortened
 from simulator.importers.proxies.included_files import UPLOAD
 from simulator.importers.proxies.joined_files import rejoin_files, split_files
-from simulator.importers.proxies.patching import lines
-from simulator.importers.proxies.patching.envoy_files import edit_files
 from simulator.importers.proxies.patching.hunks import write_diff
 from simulator.importers.proxies.patching.new_servers import LEFT_OUT, activate_servers, mark_servers, show_servers
+from simulator.importers.proxies.patching.pool_plans import Target, apply_plans, make_plans
 from simulator.importers.proxies.patching.quoting import FileDiff
 from simulator.importers.proxies.patching.record import check_origin
 from simulator.importers.proxies.patching.rereading import UNVERIFIED, Reread, has_planned_routes, reread_pool
 from simulator.importers.proxies.patching.text import Files, Source, make_relative
 from simulator.importers.proxies.patching.unsharing import list_copies
-from simulator.importers.proxies.patching.versions import Versions, derive_settings, split_dump
-from simulator.importers.proxies.plan import Plan
+from simulator.importers.proxies.patching.versions import Versions, derive_settings
 from simulator.importers.proxies.pools import survey_pools
-from simulator.importers.proxies.products import PRODUCTS, Configuration
+from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import import_again, origin_of, plan_patch
 from simulator.importers.proxies.scenario import config_of
 from simulator.importers.proxies.setup import MAIN, ProxySetup
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey
-from simulator.systems.load_balancer.config import Config
 
 _ONLY_SERVERS = N_("This fix only adds servers, and they cannot be written as comments in this file. Make the listed changes by hand.")
 _SHARED = N_(
@@ -40,7 +36,6 @@ _SHARED = N_(
 )
 _COPIED = N_("Settings that this upstream shared with {name} were copied, so later changes to the shared ones no longer reach it.")
 _BARE = N_("Some changes have no context, because the next line may hold a secret. Use patch -p1, or git apply --unidiff-zero.")
-_STYLES = {"nginx": lines.NGINX, "haproxy": lines.HAPROXY, "caddy": lines.CADDY, "traefik": lines.YAML}
 _COPIES_TRIED = 30
 
 
@@ -63,14 +58,16 @@ class Written(NamedTuple):
 class _Version(NamedTuple):
     """The files as the changes start from them, which may have a copy of shared settings, and the files with all changes."""
 
-    setup: ProxySetup
+    targets: Sequence[Target]
     base: Files
     whole: Files
 
 
 def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup, name: str) -> Patch:
     """The patch towards `config`, a result of `read_back`. name: the main file's path in the diff. Raises Mistake."""
-    written = Patcher(document, config_of(config), follow_scenario(setup, document), make_relative(name), Versions(setup)).write()
+    target = Target(document, config_of(config), follow_scenario(setup, document))
+    versions = Versions(target.setup)
+    written = Patcher([target], make_relative(name), versions, versions.originals).write()
     return Patch(written.diff, written.notes, Source(setup.files[MAIN]).encoding)
 
 
@@ -93,38 +90,32 @@ def _name_file(path: str, setup: ProxySetup, main: str) -> str:
 
 
 class Patcher:
-    """`files` are the user's. For the output of `nginx -T`, they are those that it printed.
+    """Changes the pools of `targets` at once. Only a single pool gets a copy of shared settings, or a patch without its new servers.
 
-    patched: what another patch has made of them.
+    files: those in which the targets' setups were read. They are the originals, or what other patchers have made of those.
     """
 
-    def __init__(
-        self, document: ScenarioDocument, wanted: Config, setup: ProxySetup, name: str, versions: Versions, patched: Files | None = None
-    ) -> None:
-        self._document, self._wanted, self._setup, self._name = document, wanted, setup, name
-        self._versions = versions
-        is_dump = any(original.file not in setup.files for original in setup.selection.originals)
-        originals = split_dump(setup.files[MAIN]) if is_dump else setup.files
-        self._files = patched or originals
-        self._old = self._versions.parse(self._files)
-        if patched:
-            self._setup = replace(setup, configuration=self._old, selection=reread_pool(setup, self._old).selection, files=patched)
-        stored_edits = PRODUCTS[setup.product].edits(plan_patch(document, wanted)[0])
-        public = [setup.selection.host, *(edit.add for edit in stored_edits)]  # a new health check sends the site's name
-        self._private = versions.list_private_words(originals, " ".join(public))
+    def __init__(self, targets: Sequence[Target], name: str, versions: Versions, files: Files) -> None:
+        self._targets, self._name, self._versions, self._files = targets, name, versions, files
+        self._setup = targets[0].setup
+        self._old = versions.parse(files)
+        stored_plans = (plan_patch(target.document, target.wanted)[0] for target in targets)
+        added = [edit.add for plan in stored_plans for edit in PRODUCTS[self._setup.product].edits(plan)]
+        hosts = [target.setup.selection.host for target in targets]  # a new health check sends the site's name
+        self._private = versions.list_private_words(" ".join([*hosts, *added]))
 
     def write(self) -> Written:
         """The diff and notes on it. Raises Mistake."""
         version, notes = self._change_files()
         if version.whole == self._files:
             raise Mistake("file", N_("This fix changes nothing in the proxy's configuration, so there is no patch."))
-        without = self._edit_files(version.setup, version.base, adds_servers=False)
+        without = self._edit_files(version.targets, version.base, adds_servers=False)
         if without == version.whole:
             return self._write_diffs(without, notes, is_whole=True)
         if marked := _mark_servers(self._setup.product, without, version.whole):
             with suppress(Mistake):  # the comments would have to quote or copy a secret
                 return self._write_diffs(marked, notes, is_whole=True)
-        if without == self._files:
+        if without == self._files or self._targets[1:]:
             raise Mistake("file", _ONLY_SERVERS)
         return self._write_diffs(without, [*notes, Phrase(LEFT_OUT)], is_whole=False)
 
@@ -143,29 +134,29 @@ class Patcher:
 
     def _change_files(self) -> tuple[_Version, list[Phrase]]:
         """The files with the wanted options for this upstream and the old ones for all others, and notes on that. Raises Mistake."""
-        version = _Version(self._setup, self._files, self._edit_files(self._setup, self._files))
+        version = _Version(self._targets, self._files, self._edit_files(self._targets, self._files))
         other = self._find_harmed(version.whole)
         if other is None:
             return version, []
-        unshared = min(self._list_unshared(), key=self._measure_diff, default=None)
+        unshared = None if self._targets[1:] else min(self._list_unshared(), key=self._measure_diff, default=None)
         if unshared is None:
             raise Mistake("file", Phrase(_SHARED, name=shortened(other)))
         return unshared, [Phrase(_COPIED, name=shortened(other))]
 
-    def _edit_files(self, setup: ProxySetup, files: Files, adds_servers: bool = True) -> Files:
-        plan, _goal = plan_patch(self._document, self._wanted, setup, adds_servers)
-        return files | dict(_edit(setup, plan, files))
+    def _edit_files(self, targets: Sequence[Target], files: Files, adds_servers: bool = True) -> Files:
+        return apply_plans(self._setup.product, list(make_plans(targets, adds_servers)), files)
 
     def _list_unshared(self) -> Iterator[_Version]:
         """The same, with a copy of the shared settings."""
-        plan, _goal = plan_patch(self._document, self._wanted, self._setup)
+        (target,), (plan,) = self._targets, make_plans(self._targets)
         for files in islice(list_copies(self._setup.product, plan, self._files), _COPIES_TRIED):
             with suppress(Mistake):
                 copied = self._versions.parse(files)
                 setup = ProxySetup(self._setup.product, copied, reread_pool(self._setup, copied).selection, files)
-                after = self._edit_files(setup, files)
+                targets = [target._replace(setup=setup)]
+                after = self._edit_files(targets, files)
                 if self._find_harmed(after) is None:
-                    yield _Version(setup, files, after)
+                    yield _Version(targets, files, after)
 
     def _measure_diff(self, version: _Version) -> int:
         """The changed lines. Copying the settings for another upstream instead of this one also works, but changes more."""
@@ -183,7 +174,9 @@ class Patcher:
         shown = {path: show_servers(after[path]) for path in files}
         self._versions.parse(shown)
         if is_whole:
-            self._verify(self._reread({path: activate_servers(content) for path, content in after.items()})[1])
+            active = {path: activate_servers(content) for path, content in after.items()}
+            for target in self._targets:
+                _verify(target, self._reread(target, active))
         names, places = self._name_files(changed)
         diff = b"".join(diffs[path].write(name, self._private) for path, name in zip(changed, names, strict=True))
         is_bare = any(each.list_bare(self._private) for each in diffs.values())
@@ -199,26 +192,27 @@ class Patcher:
 
     def _find_harmed(self, files: Files) -> str | None:
         """What the changes reach although they should not."""
-        plan, _goal = plan_patch(self._document, self._wanted, self._setup)
-        new, reread = self._reread(files)
-        if not has_planned_routes(self._setup.product, plan, reread):
-            return Phrase(N_("another route"))
-        self._verify(reread)
-        return self._versions.find_changed_other(self._setup, self._old, new)
+        for target, plan in zip(self._targets, make_plans(self._targets), strict=True):
+            reread = self._reread(target, files)
+            if not has_planned_routes(self._setup.product, plan, reread):
+                return Phrase(N_("another route"))
+            _verify(target, reread)
+        own = [target.setup for target in self._targets]
+        return self._versions.find_changed_other(own, self._old, self._versions.parse(files))
 
-    def _reread(self, files: Files) -> tuple[Configuration, Reread]:
+    def _reread(self, target: Target, files: Files) -> Reread:
         with suppress(Mistake):
-            new = self._versions.parse(files)
-            return new, reread_pool(self._setup, new)
+            return reread_pool(target.setup, self._versions.parse(files))
         raise Mistake("file", UNVERIFIED)
 
-    def _verify(self, reread: Reread) -> None:
-        """Raises Mistake unless the pool and each of its simulated routes have the wanted options."""
-        routes = [reread.routes.get(route.positions[0], ()) for route in origin_of(self._document).routes[1:]]
-        with suppress(Mistake):
-            if import_again(self._document, self._wanted, reread.selection.directives, routes) == self._wanted:
-                return
-        raise Mistake("file", UNVERIFIED)
+
+def _verify(target: Target, reread: Reread) -> None:
+    """Raises Mistake unless the pool and each of its simulated routes have the wanted options."""
+    routes = [reread.routes.get(route.positions[0], ()) for route in origin_of(target.document).routes[1:]]
+    with suppress(Mistake):
+        if import_again(target.document, target.wanted, reread.selection.directives, routes) == target.wanted:
+            return
+    raise Mistake("file", UNVERIFIED)
 
 
 def _mark_servers(product: ProductKey, without: Files, whole: Files) -> Files | None:
@@ -229,17 +223,6 @@ def _mark_servers(product: ProductKey, without: Files, whole: Files) -> Files | 
         return None
     marked = {path: result for path, content in whole.items() if (result := mark_servers(without[path], content)) is not None}
     return marked if len(marked) == len(whole) else None
-
-
-def _edit(setup: ProxySetup, plan: Plan, files: Files) -> Iterator[tuple[str, bytes]]:
-    if setup.product == "envoy":
-        yield from edit_files(plan, files).items()
-        return
-    edits = PRODUCTS[setup.product].edits(plan)
-    is_toml = any(step.directive.words[-1] == "toml" for step in plan.find("http", "tcp"))
-    for path in dict.fromkeys(edit.file for edit in edits):
-        source, own = Source(files[path]), [edit for edit in edits if edit.file == path]
-        yield path, source.apply(lines.find_splices(source.text, own, lines.TOML if is_toml else _STYLES[setup.product]))
 
 
 def _split_joined(files: Files) -> Files:

@@ -1,13 +1,22 @@
-"""One patch for the fixes of several pools. Each is applied to the files that the one before has left."""
+"""One patch for the fixes of several pools.
+
+Pools whose edits are in different lines are changed at once, because the files are read back after every change. The others follow
+one by one, each in the files that the ones before have left.
+"""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from typing import NamedTuple
 
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.engine.words import N_
 from simulator.importers.proxies.patching.patch import Patch, Patcher, follow_scenario
+from simulator.importers.proxies.patching.pool_plans import Target, make_plans
+from simulator.importers.proxies.patching.rereading import reread_pool
 from simulator.importers.proxies.patching.text import Source, make_relative
 from simulator.importers.proxies.patching.versions import Versions
+from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of
 from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.scenario import config_of
@@ -30,25 +39,63 @@ class PoolFix(NamedTuple):
 @rare_collections()
 def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch:
     """A pool that cannot be patched is left out with a note. name: the main file's path in the diff. Raises Mistake if none can be."""
-    setups = [follow_scenario(_find_pool(setup, fix), fix.document) for fix in fixes]
-    patchers: list[Patcher] = []
-    versions = Versions(setup)
-    files, notes, errors = None, [], []
-    for fix, pool in zip(fixes, setups, strict=True):
+    targets = [Target(fix.document, config_of(fix.config), follow_scenario(_find_pool(setup, fix), fix.document)) for fix in fixes]
+    series, errors, done = _Series(Versions(targets[0].setup), make_relative(name)), [], 0
+    while done < len(targets):
+        end = done + series.count_independent(targets[done:])
+        is_patched = end > done + 1 and series.add(targets[done:end]) is None
+        if not is_patched:
+            for fix, target in zip(fixes[done:end], targets[done:end], strict=True):
+                if error := series.add([target]):
+                    errors.append(error)
+                    series.notes.append(Phrase(_LEFT_OUT, name=fix.name, cause=error.sentence))
+        done = end
+    if not series.patchers:
+        raise errors[0]
+    whole = series.patchers[0].write_all(series.files, series.notes, series.patchers[1:])
+    return Patch(whole.diff, list(dict.fromkeys(whole.notes)), Source(setup.files[MAIN]).encoding)
+
+
+class _Series:
+    """The patchers that have succeeded so far, with their notes and the files that they have left."""
+
+    def __init__(self, versions: Versions, name: str) -> None:
+        self._versions, self._name = versions, name
+        self.files = versions.originals
+        self.patchers: list[Patcher] = []
+        self.notes: list[Phrase] = []
+
+    def count_independent(self, targets: Sequence[Target]) -> int:
+        """How many of the first targets each edit lines of their own. At least 1."""
+        count, edited = 0, set[tuple[str, int | None]]()
+        with suppress(Mistake):
+            for plan in make_plans(map(self._find_again, targets)):
+                own = {(edit.file, edit.line) for edit in PRODUCTS[targets[0].setup.product].edits(plan)}
+                if not own or own & edited:
+                    break
+                edited |= own
+                count += 1
+        return max(1, count)
+
+    def add(self, targets: Sequence[Target]) -> Mistake | None:
+        """Patch them all, or else none and return why."""
         try:
-            patcher = Patcher(fix.document, config_of(fix.config), pool, make_relative(name), versions, files)
+            patcher = Patcher(list(map(self._find_again, targets)), self._name, self._versions, self.files)
             written = patcher.write()
         except Mistake as error:
-            errors.append(error)
-            notes.append(Phrase(_LEFT_OUT, name=fix.name, cause=error.sentence))
-            continue
-        patchers.append(patcher)
-        files = written.files
-        notes += written.notes
-    if files is None:
-        raise errors[0]
-    whole = patchers[0].write_all(files, notes, patchers[1:])
-    return Patch(whole.diff, list(dict.fromkeys(whole.notes)), Source(setup.files[MAIN]).encoding)
+            return error
+        self.patchers.append(patcher)
+        self.files = written.files
+        self.notes += written.notes
+        return None
+
+    def _find_again(self, target: Target) -> Target:
+        """In the files as they are now. Raises Mistake."""
+        if not self.patchers:
+            return target
+        configuration = self._versions.parse(self.files)
+        selection = reread_pool(target.setup, configuration).selection
+        return target._replace(setup=replace(target.setup, configuration=configuration, selection=selection, files=self.files))
 
 
 def _find_pool(setup: ProxySetup, fix: PoolFix) -> ProxySetup:

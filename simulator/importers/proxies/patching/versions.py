@@ -1,8 +1,9 @@
 """Reads the versions of a configuration that a patch passes through. Each is checked several times, also by the next pool's patcher."""
 
 import re
+from collections.abc import Sequence
 from contextlib import suppress
-from functools import cache, lru_cache
+from functools import lru_cache
 
 from simulator.importers.proxies.patching.quoting import list_private_words, list_words
 from simulator.importers.proxies.patching.text import Files
@@ -17,26 +18,31 @@ _OTHERS_COMPARED = 50
 
 
 class Versions:
-    """What the patchers of one patch have read. setup: any pool of the user's files."""
+    """What the patchers of one patch have read. setup: any pool of the user's files.
+
+    originals: those files. For the output of `nginx -T`, they are the ones that it printed.
+    """
 
     def __init__(self, setup: ProxySetup) -> None:
         self._setup = setup
         self._parse = lru_cache(_VERSIONS_KEPT)(self._parse_contents)
         self._select = lru_cache(_VERSIONS_KEPT * _OTHERS_COMPARED)(self._select_pool)
-        self._list_private = cache(list_private_words)
+        is_dump = any(original.file not in setup.files for original in setup.selection.originals)
+        self.originals = split_dump(setup.files[MAIN]) if is_dump else setup.files
+        self._private = list_private_words(self.originals.values())
 
     def parse(self, files: Files) -> Configuration:
         """The user's files or those of `split_dump`, with any changes. Raises Mistake."""
         return self._parse(tuple(files.items()))
 
-    def list_private_words(self, originals: Files, public: str) -> set[bytes]:
+    def list_private_words(self, public: str) -> set[bytes]:
         """The words that occur only in lines that may be secret. public: text that is known to have no secret."""
-        return self._list_private(tuple(originals.values())) - list_words([public.encode()])
+        return self._private - list_words([public.encode()])
 
-    def find_changed_other(self, own: ProxySetup, old: Configuration, new: Configuration) -> str | None:
-        """The name of another pool than `own` whose settings differ."""
-        common = _list_common(own)
-        for name in [name for name in old.names() if name != own.upstream][:_OTHERS_COMPARED]:
+    def find_changed_other(self, own: Sequence[ProxySetup], old: Configuration, new: Configuration) -> str | None:
+        """The name of a pool beside `own` whose settings differ. Only a single pool may change those that serve the same requests."""
+        common, names = [] if own[1:] else _list_common(own[0]), {setup.upstream for setup in own}
+        for name in [name for name in old.names() if name not in names][:_OTHERS_COMPARED]:
             with suppress(Mistake):  # it cannot be read, or has another name now
                 before, after = self._select(old, name), self._select(new, name)
                 is_other = before.selection.addresses == after.selection.addresses
