@@ -19,7 +19,7 @@ from simulator.systems.load_balancer.kernel.alarms import set_alarm
 from simulator.systems.load_balancer.kernel.discovery import find_balancer
 from simulator.systems.load_balancer.kernel.retry_rules import is_idempotent, is_retried
 from simulator.systems.load_balancer.kernel.retry_targets import plan_retry
-from simulator.systems.load_balancer.kernel.scheduling import later, plain, take_row, travel
+from simulator.systems.load_balancer.kernel.scheduling import inline, later, plain, take_row, travel
 from simulator.systems.load_balancer.kernel.server_queues import cancel_others
 from simulator.systems.load_balancer.layout import (
     ATTEMPT_DRAWS, BALANCER, CLIENT_BACK, CLIENT_OUT, HEDGE, IN_SYSTEM, OK, RETRY, TO_BALANCER, TO_CLIENT, TRY_TIMEOUT,
@@ -37,7 +37,7 @@ def watch_attempt(s, r):
         request.hedge_timer = set_alarm(s, c.now + rules.hedge_after, HEDGE, r)
 
 
-@plain
+@inline
 def goes_on(s, r, answer):
     """Attempt r has brought `answer` to whoever tries: whether that is not the end of its request."""
     c, rules, request = s.cells[0], s.rules[0], s.pool[r]
@@ -47,17 +47,24 @@ def goes_on(s, r, answer):
     if rules.fan_out > 1:
         return gather(s, c, request, whole, answer)
     if answer != OK:
-        if whole.pending > 0:
+        if whole.pending > 0 or retry(s, c, request, whole, answer):
             return True
-        if is_retried(s, request, answer):
-            if within_budget(s):
-                try_later(s, c, request, whole, answer)
-                return True
-            c.over_budget += 1
     elif rules.cancels:
         cancel_others(s, request)
     settle(c, whole)
     return False
+
+
+@plain
+def retry(s, c, request, whole, answer):
+    """The last attempt of a request has failed with `answer`: whether another will follow."""
+    if not is_retried(s, request, answer):
+        return False
+    if not within_budget(s):
+        c.over_budget += 1
+        return False
+    try_later(s, c, request, whole, answer)
+    return True
 
 
 @plain
