@@ -19,6 +19,7 @@ from simulator.python_api.tables import Table
 from simulator.reports.model import Report
 from simulator.scenarios.document import parse
 from simulator.studies.fix.exports import page as exports
+from simulator.studies.fix.exports.patch import PatchFile, write_patch, write_scenario_patch
 from simulator.studies.fix.verdict.model import Change, Fix, FixResult
 from simulator.studies.stress.exports.files import ROUTE_COLUMNS, list_routes
 
@@ -44,7 +45,7 @@ class FixSearch(StrictOutcome):
         self.alternative = self.result.alternative
         self.summary = self.result.document()
         self._documents = documents  # the scenario of each fix, by its key
-        self._patches: dict[tuple[str, ProxyConfig | None], bytes] = {}  # for many pools, one takes seconds
+        self._patches: dict[tuple[str, ProxyConfig | None], PatchFile] = {}  # for many pools, one takes seconds
 
     @property
     def verdict(self) -> str:
@@ -97,6 +98,13 @@ class FixSearch(StrictOutcome):
 
         proxy_config: the file that the scenario was made from, if it was not loaded with it.
         """
+        return self._make_patch(key, proxy_config).content
+
+    def list_omissions(self, key: str | None = None, proxy_config: ProxyConfig | None = None) -> list[str]:
+        """A sentence for each pool that `patch` has to leave out, with the cause."""
+        return list(self._make_patch(key, proxy_config).omissions)
+
+    def _make_patch(self, key: str | None, proxy_config: ProxyConfig | None) -> PatchFile:
         require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
         if not self.is_confirmed:
             raise DistvizError(f"{STOPPED} There is no patch.")
@@ -105,18 +113,16 @@ class FixSearch(StrictOutcome):
             self._patches[fix.key, proxy_config] = self._write_patch(fix, proxy_config)
         return self._patches[fix.key, proxy_config]
 
-    def _write_patch(self, fix: Fix, proxy_config: ProxyConfig | None) -> bytes:
-        from simulator.studies.fix.exports import patch
-
+    def _write_patch(self, fix: Fix, proxy_config: ProxyConfig | None) -> PatchFile:
         inputs = self.scenario.inputs
         if proxy_config:
             inputs = replace(inputs, setup=proxy_config.setup, setup_file=proxy_config.path)
         file = locate_patched(inputs)
         with user_errors():
             if inputs.setup:
-                return patch.write_patch(self.scenario.document, fix, inputs.setup, file.name if file else "stdin")
+                return write_patch(self.scenario.document, fix, inputs.setup, file.name if file else "stdin")
             if file:
-                return patch.write_scenario_patch(file.read_bytes(), fix, file.name)
+                return PatchFile(write_scenario_patch(file.read_bytes(), fix, file.name))
         raise DistvizError("A patch needs a file: pass proxy_config=read_proxy_config(path), or use .apply().save(path).", "proxy_config")
 
     def html(self) -> str:

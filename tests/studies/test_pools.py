@@ -1,8 +1,10 @@
 """A configuration with several pools is tested and fixed as a whole, and each pool as it would be alone."""
 
+import json
 import subprocess
 
 import pytest
+from django.core.management import call_command
 
 import distviz
 from simulator.scenarios.document import parse
@@ -143,3 +145,19 @@ def test_the_verdict_says_why_nothing_could_be_tried_for_a_pool(load):
     text = TRAEFIK.replace("service: api\n", "service: api\n      middlewares: [elsewhere]\n")
     reason = conclude(FixStudy, load(text, "api").document).withheld[-1]
     assert reason in conclude(FixStudy, load(text).document).caveat
+
+
+@pytest.mark.slow
+def test_the_command_fails_and_names_the_users_line_if_its_patch_leaves_out_a_pool(tmp_path, capsys):
+    upstream = "upstream {0} {{\n  server 10.0.{1}.1:80 max_fails=0;\n  server 10.0.{1}.2:80 max_fails=0;\n}}\n"
+    site = "server {{\n  server_name {0}.example;\n  location / {{\n    proxy_pass http://{0};\n    {1}\n  }}\n}}\n"
+    text = "proxy_next_upstream_tries 1;\n" + upstream.format("shop", 1) + site.format("shop", "")
+    text += upstream.format("admin", 2) + site.format("admin", "proxy_next_upstream_tries 1; # password=hunter2")
+    (tmp_path / "proxy.conf").write_text(text)
+    options = "--tests none,crash --seeds 2 --fault-duration 3 --lock servers --rate 10 --service-time 100 --workers 4 --jobs 1"
+    with pytest.raises(SystemExit) as ending:
+        call_command("fix", "--proxy-config", tmp_path / "proxy.conf", "--patch", tmp_path / "fix.patch", "--json", *options.split())
+    printed = capsys.readouterr()
+    (omission,) = [line for line in printed.err.splitlines() if "line 21" in line]
+    assert "admin" in omission and omission in (tmp_path / "fix.patch").read_text()
+    assert (json.loads(printed.out)["is_solved"], ending.value.code) == (True, 1)

@@ -236,4 +236,4 @@ class Patch(Upload):
 
 
 def _write_patch(study: FixStudy, results: Results, key: str, file: ProxyFile) -> bytes:
-    return write_patch(study.document, study.find_confirmed(results, key), file.read_again(study.document), file.name)
+    return write_patch(study.document, study.find_confirmed(results, key), file.read_again(study.document), file.name).content

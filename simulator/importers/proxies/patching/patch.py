@@ -40,11 +40,12 @@ _COPIES_TRIED = 30
 
 
 class Patch(NamedTuple):
-    """encoding: that of the main file. notes: how to apply it."""
+    """encoding: that of the main file. notes: how to apply it. omissions: the pools that it leaves out, each with the cause."""
 
     diff: bytes
     notes: list[Phrase]
     encoding: str
+    omissions: Sequence[Phrase] = ()
 
 
 class Written(NamedTuple):

@@ -38,22 +38,24 @@ class PoolFix(NamedTuple):
 
 @rare_collections()
 def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch:
-    """A pool that cannot be patched is left out with a note. name: the main file's path in the diff. Raises Mistake if none can be."""
+    """A pool that cannot be patched is left out. name: the main file's path in the diff. Raises Mistake if none can be."""
     targets = [Target(fix.document, config_of(fix.config), follow_scenario(_find_pool(setup, fix), fix.document)) for fix in fixes]
-    series, errors, done = _Series(Versions(targets[0].setup), make_relative(name)), [], 0
+    versions, name = Versions(targets[0].setup), make_relative(name)
+    series, errors, done = _Series(versions, name), list[tuple[str, Mistake]](), 0
     while done < len(targets):
         end = done + series.count_independent(targets[done:])
         is_patched = end > done + 1 and series.add(targets[done:end]) is None
         if not is_patched:
             for fix, target in zip(fixes[done:end], targets[done:end], strict=True):
                 if error := series.add([target]):
-                    errors.append(error)
-                    series.notes.append(Phrase(_LEFT_OUT, name=fix.name, cause=error.sentence))
+                    # Only in the user's own files does the cause have the right line.
+                    errors.append((fix.name, _Series(versions, name).add([target]) or error))
         done = end
     if not series.patchers:
-        raise errors[0]
+        raise errors[0][1]
     whole = series.patchers[0].write_all(series.files, series.notes, series.patchers[1:])
-    return Patch(whole.diff, list(dict.fromkeys(whole.notes)), Source(setup.files[MAIN]).encoding)
+    omissions = [Phrase(_LEFT_OUT, name=pool, cause=error.sentence) for pool, error in errors]
+    return Patch(whole.diff, list(dict.fromkeys(whole.notes)), Source(setup.files[MAIN]).encoding, omissions)
 
 
 class _Series:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.reports.language import gettext
@@ -16,7 +16,14 @@ if TYPE_CHECKING:
     from simulator.importers.proxies import ProxySetup
 
 
-def write_patch(document: ScenarioDocument, fix: Fix, setup: ProxySetup, name: str) -> bytes:
+class PatchFile(NamedTuple):
+    """omissions: a sentence for each pool whose fix it lacks."""
+
+    content: bytes
+    omissions: Sequence[str] = ()
+
+
+def write_patch(document: ScenarioDocument, fix: Fix, setup: ProxySetup, name: str) -> PatchFile:
     """The diff, in the file's own encoding, below comments on the fix. name: the file's. Raises Mistake for another file."""
     from simulator.importers.proxies.patching.patch import make_patch
     from simulator.importers.proxies.patching.several_pools import PoolFix, patch_pools
@@ -28,7 +35,8 @@ def write_patch(document: ScenarioDocument, fix: Fix, setup: ProxySetup, name: s
         patch = patch_pools(fixes, setup, name)
     else:
         patch = make_patch(document, fix.config, setup, name)
-    return write_comments(_translate([*list_header(fix), *patch.notes]), patch.encoding) + patch.diff
+    comments = write_comments(_translate([*list_header(fix), *patch.notes, *patch.omissions]), patch.encoding)
+    return PatchFile(comments + patch.diff, _translate(patch.omissions))
 
 
 def write_scenario_patch(text: bytes, fix: Fix, name: str) -> bytes:

@@ -2,7 +2,7 @@
 
 import json
 from argparse import ArgumentParser
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
@@ -47,7 +47,7 @@ class Command(TerminalCommand):
 
 exit codes:
   0    your setup or a fix passes every test; if a fix is chosen or saved, your setup or that fix
-  1    a test still fails, or there is no verdict
+  1    a test still fails, the patch leaves out a pool, or there is no verdict
   2    invalid input or command line
   130  interrupted; the best fix so far is shown, and no patch is written"""
     error_code = INVALID_INPUT
@@ -75,10 +75,11 @@ exit codes:
         """Print the result, save and open it, and exit with its verdict."""
         with compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
-            found = self._report()
-        self.exit_with(self._choose_exit_code(found))
+            found, is_complete = self._report()
+        self.exit_with(self._choose_exit_code(found) if is_complete else NOT_PASSED)
 
-    def _report(self) -> "FixSearch":
+    def _report(self) -> tuple["FixSearch", bool]:
+        """Also returns whether a patch, if there is one, has the fixes of all pools."""
         if self.options["example"] is not None:
             self.options = {**self.options, **copy_example(self.options)}
         targets = check_targets(self.options)
@@ -98,10 +99,12 @@ exit codes:
         if targets.output:
             found.save(targets.output)
             self.say(f"Saved the results as {targets.output}.")
-        self._save_fix(found, targets)
+        omissions = self._save_fix(found, targets)
+        for sentence in omissions:
+            self.say(sentence)
         if self.options["open"]:
             show(self, found.html, "fix")
-        return found
+        return found, not omissions
 
     def _search(self, targets: Targets) -> "FixSearch":
         from simulator.python_api.fixes import fix
@@ -134,14 +137,15 @@ exit codes:
             return 0 if fix and not fix.remaining else NOT_PASSED
         return 0 if found.ok else NOT_PASSED
 
-    def _save_fix(self, found: "FixSearch", targets: Targets) -> None:
+    def _save_fix(self, found: "FixSearch", targets: Targets) -> Sequence[str]:
+        """Returns what the patch leaves out."""
         from simulator.terminal.fix_report import name_fix
 
         if not (targets.patch or targets.prints_patch or targets.scenario):
-            return
+            return ()
         if (fix := self._choose_fix(found)) is None:
             self._explain_missing(found, targets)
-            return
+            return ()
         if targets.scenario:
             found.apply(fix.key).save(targets.scenario)
             self.say(f"Saved the scenario with {name_fix(found, fix)} as {targets.scenario}.")
@@ -153,6 +157,7 @@ exit codes:
             self.say(f"Saved {name_fix(found, fix)} as {targets.patch}." + (f" Apply it with: {command}" if command else ""))
         if fix.remaining:
             self.say(fix.remaining)
+        return found.list_omissions(fix.key) if targets.patch or targets.prints_patch else ()
 
     def _explain_missing(self, found: "FixSearch", targets: Targets) -> None:
         if not found.is_confirmed:
