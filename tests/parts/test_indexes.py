@@ -78,14 +78,14 @@ def test_an_index_follows_any_change_also_if_the_log_overflows(name, params):
         assert indexed.pick(k, sorted(members), in_flight, weight) == scanning.pick(k, sorted(members), in_flight, weight)
 
 
-def test_a_change_costs_one_comparison_for_each_level(monkeypatch):
+def test_a_change_costs_one_comparison_for_each_level_and_further_root(monkeypatch):
     caller, merges, merge = Caller(named("least_connections"), 1000, [1.0]), [], ranking.merge
     arguments = list(range(1000)), [0] * 1000, [1.0] * 1000
     caller.pick(0, *arguments)
     monkeypatch.setattr(ranking, "merge", lambda *values: merges.append(1) or merge(*values))
     changes.note_change(caller.shared, 567)
     caller.pick(1, *arguments)
-    assert len(merges) == 10
+    assert len(merges) == 6 + 15
 
 
 def test_smooth_round_robin_keeps_the_shares_of_weights_that_round():
