@@ -87,7 +87,7 @@ def find_fix(visit: Visit) -> bytes:
     search = visit.compute("fixes", scenario=_import_example(visit))
     visit.page.goto(search["url"])
     visit.page.locator(".fix-diff").first.wait_for()
-    return visit.photograph(height=920)
+    return visit.photograph(height=990)
 
 
 def check_history(visit: Visit) -> bytes:
