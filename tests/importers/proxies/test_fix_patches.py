@@ -41,7 +41,7 @@ def test_warnings_are_comments_above_the_diff(command, tmp_path):
     content = b"upstream shop {\n  server a:80;\n}\n"
     document, setup = import_file(content)
     fix = make_fix(fix_config(document, "least connections"), Phrase("Mind {what}.", what="the\n--- a/gap"), "Second.")
-    patch = write_patch(document, fix, setup, "/etc/nginx/shop.conf")
+    patch = write_patch(document, fix, setup, "/etc/nginx/shop.conf").content
     assert patch.startswith(b"# Mind the --- a/gap.\n# Second.\n--- a/shop.conf\n+++ b/shop.conf\n@@ -1,3 +1,5 @@\n")
     (tmp_path / "shop.conf").write_bytes(content)
     run_patch(patch, tmp_path, command)
@@ -53,7 +53,7 @@ def test_the_header_has_the_changes_and_the_tests_that_still_fail():
     change = Change("least", "strategy", Phrase("Use {name}", name="least_conn"))
     fix = replace(make_fix(fix_config(document, "least connections"), "Mind."), changes=(change,), remaining="Hang still fails.")
     header = b"# Change: Use least_conn\n# Hang still fails.\n# Mind.\n--- "
-    assert write_patch(document, fix, setup, "shop.conf").startswith(header)
+    assert write_patch(document, fix, setup, "shop.conf").content.startswith(header)
     assert write_scenario_patch(SCENARIO.encode(), fix, "shop.json").startswith(header)
 
 
