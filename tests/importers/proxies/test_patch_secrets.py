@@ -69,7 +69,7 @@ def test_a_secret_on_any_line_stays_out_of_the_patch(name, tmp_path):
         except Mistake:  # that line is not valid there
             continue
         try:
-            diff, notes, _encoding = make_patch(document, config, setup, "proxy.conf")
+            diff, notes, *_rest = make_patch(document, config, setup, "proxy.conf")
         except Mistake as error:
             assert "may hold a secret" in str(error) and secret not in str(error)
             refused += 1
