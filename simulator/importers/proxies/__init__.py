@@ -18,11 +18,12 @@ from simulator.importers.proxies.changes import lines_to_change
 from simulator.importers.proxies.folders import read_folder, unpack_uploads
 from simulator.importers.proxies.logged_routes import check_routes
 from simulator.importers.proxies.products import PRODUCTS
-from simulator.importers.proxies.report import Report, report_of, report_text, warnings_of
+from simulator.importers.proxies.report import report_of, report_text, warnings_of
 from simulator.importers.proxies.scenario import apply
 from simulator.importers.proxies.setup import ProxySetup, parse_files, read, read_files, upstreams
 from simulator.importers.proxies.source import MAIN, MAX_BYTES
 from simulator.importers.proxy_signs import product_of
+from simulator.importers.report.proxy_report import Report
 
 __all__ = [
     "MAIN",

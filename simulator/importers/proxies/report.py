@@ -1,42 +1,17 @@
 """The report on a configuration: each relevant directive as used, approximated or ignored."""
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import Annotated, Generic, TypedDict, TypeVar
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.reasons import REASONS, finding
 from simulator.importers.proxies.source import place_of
 from simulator.importers.report import rows as shared
+from simulator.importers.report.proxy_report import Report, Row, Text
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_FINDINGS, PRODUCT_NAMES, Finding, ProxyOrigin
 
-Text = TypeVar("Text")
 MAX_WARNINGS = 12
-
-
-class Row(TypedDict, Generic[Text]):
-    """A directive. Equal ones share a row: `line` is the first of `lines`."""
-
-    directive: str
-    file: str
-    line: Annotated[int | None, N_("Null for a default of the product.")]
-    lines: list[int]
-    status: Annotated[str, N_("used, approximated or ignored.")]
-    important: bool
-    note: Text
-
-
-class Report(TypedDict, Generic[Text]):
-    """The directive report of a proxy configuration."""
-
-    product: str
-    product_name: str
-    upstream: str
-    servers: int
-    strategy: str
-    directives: list[Row[Text]]
-    warnings: list[Text]
 
 
 def condensed(findings: Iterable[Finding]) -> list[Finding]:

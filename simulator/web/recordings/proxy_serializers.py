@@ -5,7 +5,7 @@ from django.http import QueryDict
 from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
-from simulator.importers.proxies.report import Report
+from simulator.importers.report.proxy_report import Report
 from simulator.web.api.typed_shapes import shape_of
 
 ProxyReportShape = shape_of(Report)
