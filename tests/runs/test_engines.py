@@ -195,7 +195,7 @@ def test_experiment_started_by_old_engine_is_restarted(who, experiment_steps, mo
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)
     with django_capture_on_commit_callbacks(execute=True):
         whole, begun = (create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID) for _ in range(2))
-    for step in list(experiment_steps)[4:8]:
+    for step in [step for step in experiment_steps if step[0] == begun.pk]:
         step_experiment(*step)
     begun.refresh_from_db()
     assert begun.done > 0

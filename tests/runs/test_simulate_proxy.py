@@ -71,8 +71,8 @@ def test_includes_are_followed_from_the_files_folder(files):
 
 @pytest.mark.proof
 def test_one_of_several_upstreams_is_chosen():
-    with pytest.raises(CommandError, match=r"api.*images.*--upstream NAME"):
-        simulate("--proxy-config", "haproxy.cfg")
+    assert len(json.loads(simulate("--proxy-config", "haproxy.cfg", "--json"))["servers"]) == 2, "the larger pool counts as the busiest"
+    assert len(json.loads(simulate("--proxy-config", "haproxy.cfg", "--upstream", "api", "--json"))["servers"]) == 1
     assert len(json.loads(simulate("scenario.json", "--proxy-config", "haproxy.cfg", "--upstream", "images", "--json"))["servers"]) == 2
 
 
