@@ -5,6 +5,8 @@ import io
 import json
 
 import pytest
+from django.core.management import call_command
+from drf_spectacular.drainage import GENERATOR_STATS
 
 from simulator.runs.models import Recording, Run, Scenario, State
 from tests.web.conftest import DOCUMENT, who_of
@@ -249,6 +251,12 @@ def test_the_openapi_document_and_its_page(visitor):
     for name in document["components"]["schemas"]:
         assert f"shape-{name}" in page
     assert "<script>" not in page and "style=" not in page
+
+
+def test_no_two_types_share_the_name_of_a_schema(tmp_path):
+    """The generator only warns of it, and then describes one type with the other's fields."""
+    GENERATOR_STATS.reset()
+    call_command("spectacular", "--fail-on-warn", file=tmp_path / "schema.yaml")
 
 
 def test_a_page_of_large_rows_ends_early_and_next_continues(visitor, run_of, monkeypatch):
