@@ -41,16 +41,10 @@ def patch_pools(fixes: Sequence[PoolFix], setup: ProxySetup, name: str) -> Patch
     """A pool that cannot be patched is left out. name: the main file's path in the diff. Raises Mistake if none can be."""
     targets = [Target(fix.document, config_of(fix.config), follow_scenario(_find_pool(setup, fix), fix.document)) for fix in fixes]
     versions, name = Versions(targets[0].setup), make_relative(name)
-    series, errors, done = _Series(versions, name), list[tuple[str, Mistake]](), 0
-    while done < len(targets):
-        end = done + series.count_independent(targets[done:])
-        is_patched = end > done + 1 and series.add(targets[done:end]) is None
-        if not is_patched:
-            for fix, target in zip(fixes[done:end], targets[done:end], strict=True):
-                if error := series.add([target]):
-                    # Only in the user's own files does the cause have the right line.
-                    errors.append((fix.name, _Series(versions, name).add([target]) or error))
-        done = end
+    series = _Series(versions, name)
+    failed = series.add_all(targets)
+    # Only in the user's own files does the cause have the right line.
+    errors = [(fixes[index].name, _Series(versions, name).add([targets[index]]) or error) for index, error in failed.items()]
     if not series.patchers:
         raise errors[0][1]
     whole = series.patchers[0].write_all(series.files, series.notes, series.patchers[1:])
@@ -67,7 +61,19 @@ class _Series:
         self.patchers: list[Patcher] = []
         self.notes: list[Phrase] = []
 
-    def count_independent(self, targets: Sequence[Target]) -> int:
+    def add_all(self, targets: Sequence[Target]) -> dict[int, Mistake]:
+        """Patch as many as possible. Returns the error of each other one, by its index."""
+        errors: dict[int, Mistake] = {}
+        start = 0
+        while start < len(targets):
+            end = start + self._count_independent(targets[start:])
+            is_patched = end > start + 1 and self.add(targets[start:end]) is None
+            if not is_patched:
+                errors |= {index: error for index in range(start, end) if (error := self.add([targets[index]]))}
+            start = end
+        return errors
+
+    def _count_independent(self, targets: Sequence[Target]) -> int:
         """How many of the first targets each edit lines of their own. At least 1."""
         count, edited = 0, set[tuple[str, int | None]]()
         with suppress(Mistake):
