@@ -40,6 +40,7 @@ class Answer:
     content_type: str = "text/html"
     status: int = 200
     cached: bool = False
+    headers: tuple[tuple[str, str], ...] = ()
 
 
 def told(value, status: int = 200) -> Answer:
@@ -104,6 +105,8 @@ class _Handler(SimpleHTTPRequestHandler):
         self.send_header("Content-Type", answer.content_type)
         self.send_header("Content-Length", str(len(content)))
         self.send_header("Cache-Control", FOREVER if answer.cached else "no-store")
+        for name, value in answer.headers:
+            self.send_header(name, value)
         self.end_headers()
         self.wfile.write(content)
         return True

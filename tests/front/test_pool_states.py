@@ -1,5 +1,6 @@
 """Several pools, routes and guessed inputs on the pages of a stress test and a search. See also tests/browser/test_pools_page.py."""
 
+import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -102,6 +103,17 @@ def test_a_patch_is_asked_for_with_a_folder_but_without_its_keys_and_logs(page: 
     with page.expect_download():
         find_button(page, "Download").click()
     assert (bodies[0].count(b"content of"), b"content of nginx.conf" in bodies[0]) == (1, True)
+
+
+@pytest.mark.parametrize("omitted", [0, 2])
+def test_the_dialog_warns_of_a_patch_that_leaves_out_pools(page: Page, site: Site, omitted: int) -> None:
+    site.answer(f"{fix_results.API}1/patch/", lambda _: Answer("--- a/nginx.conf", headers=(("Distviz-Omitted-Pools", str(omitted)),)))
+    fix_results.open_page(page, site, fix_results.describe(FIXED_POOLS))
+    find_button(page, "Download patch").click()
+    page.get_by_label("Choose files").set_input_files({"name": "nginx.conf", "mimeType": "text/plain", "buffer": b"events {}"})
+    find_button(page, "Download").click()
+    expect(page.locator(".fix-command")).to_be_visible()
+    expect(page.locator(".fix-omissions")).to_have_text([re.compile(str(omitted))] if omitted else [])
 
 
 def test_both_pages_show_the_routes_of_the_selected_cell(page: Page, site: Site) -> None:

@@ -106,7 +106,10 @@ def test_one_patch_and_one_scenario_have_the_fixes_of_all_pools(visitor):
     patch = visitor.post(f"{address}patch/", {"file": file(write_sites(2)), "key": "settings"})
     assert patch.status_code == 200, patch.content
     removed = "".join(line for line in patch.content.decode().splitlines() if line.startswith("-"))
-    assert "site0" in removed and "site1" in removed
+    assert "site0" in removed and "site1" in removed and patch["Distviz-Omitted-Pools"] == "0"
+    with_secret = write_sites(2) + " # password=hunter2"
+    partial = visitor.post(f"{address}patch/", {"file": file(with_secret), "key": "settings"})
+    assert partial["Distviz-Omitted-Pools"] == "1" and b"hunter2" not in partial.content
     narrowed = visitor.post(f"{address}patch/", {"file": file(write_sites(2)), "key": "settings", "upstream": "site1"})
     assert narrowed.json()["field"] == "upstream"
     before, after = search["document"], created(post(visitor, f"{address}scenario/", {"key": "settings"}))["document"]

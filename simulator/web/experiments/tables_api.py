@@ -25,7 +25,7 @@ from simulator.runs.studies.creation import create_task_study
 from simulator.runs.studies.sources import Source, add_traffic, narrow_source, read_pool, read_source
 from simulator.runs.studies.viewing import find_counterpart, open_study, share_view
 from simulator.studies.fix.exports import page as fix_page
-from simulator.studies.fix.exports.patch import write_patch
+from simulator.studies.fix.exports.patch import PatchFile, write_patch
 from simulator.studies.fix.study import FixStudy
 from simulator.studies.fix.tasks import Results
 from simulator.studies.stress.api_requests import StressPosition, StressSource, TableParts
@@ -232,8 +232,11 @@ class Patch(Upload):
         row, wanted = lookup.task_study(FixStudy, id, self.who), checked(PatchedProxyConfig, request)
         needs_create(self.who)
         file = proxy_file(wanted["file"], wanted.get("upstream"))
-        return attach(web_jobs.call(_write_patch, *open_study(FixStudy, row, self.who), wanted["key"], file), row, "fix.patch")
+        patch = web_jobs.call(_write_patch, *open_study(FixStudy, row, self.who), wanted["key"], file)
+        response = attach(patch.content, row, "fix.patch")
+        response["Distviz-Omitted-Pools"] = len(patch.omissions)
+        return response
 
 
-def _write_patch(study: FixStudy, results: Results, key: str, file: ProxyFile) -> bytes:
-    return write_patch(study.document, study.find_confirmed(results, key), file.read_again(study.document), file.name).content
+def _write_patch(study: FixStudy, results: Results, key: str, file: ProxyFile) -> PatchFile:
+    return write_patch(study.document, study.find_confirmed(results, key), file.read_again(study.document), file.name)

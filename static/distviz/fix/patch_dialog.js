@@ -3,7 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { Refusal } from "../lib/rest.js";
-import { t } from "../lib/text.js";
+import { t, tn } from "../lib/text.js";
 import { FileButtons, useFolderDrop } from "../recordings/file_choice.js";
 import { isNamedLikeLog, packFiles } from "../recordings/folder.js";
 import { Dialog } from "../stress/dialog.js";
@@ -14,20 +14,19 @@ import { PATCH_FILE, server } from "./transport.js";
 export function PatchDialog({ search, fix, close }) {
   const requests = useRequests();
   const [file, setFile] = useState(null);
-  const [isSaved, setSaved] = useState(false);
+  const [saved, setSaved] = useState(null);
   const refusal = requests.refusalAt("patch");
   const choose = (all) => {
     setFile(packFiles(all.filter((member) => !isNamedLikeLog(member))));
-    setSaved(false);
+    setSaved(null);
   };
   const { over, zone } = useFolderDrop(choose);
   const submit = (event) => {
     event.preventDefault();
-    setSaved(false);
+    setSaved(null);
     requests.attempt("patch", async () => {
       if (!file) throw new Refusal(t("Choose your configuration first."));
-      await server.downloadPatch(search, fix.key, file);
-      setSaved(true);
+      setSaved({ omittedPools: await server.downloadPatch(search, fix.key, file) });
     });
   };
   return html`<${Dialog} title=${t("Download patch")} close=${close}>
@@ -47,7 +46,17 @@ export function PatchDialog({ search, fix, close }) {
         ${fix.warnings.length > 0 && html`<${Warnings} texts=${fix.warnings} />`}
         ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
         ${
-          isSaved &&
+          saved?.omittedPools > 0 &&
+          html`<p class="note error fix-omissions" role="alert">
+            ${tn(
+              "The patch is incomplete: it leaves out {count} pool. Its first lines name the pool and the cause.",
+              "The patch is incomplete: it leaves out {count} pools. Its first lines name the pools and the causes.",
+              saved.omittedPools,
+            )}
+          </p>`
+        }
+        ${
+          saved &&
           html`<p class="note success" role="status">
             ${t("Review the patch, then apply it in the folder of your configuration:")}${" "}
             <code class="fix-command">patch -p1 ${"<"} ${PATCH_FILE}</code>

@@ -25,7 +25,10 @@ export const server = {
     }
   },
 
-  /** The patch is saved as bytes, because it has the encoding of the user's file. */
+  /**
+   * The patch is saved as bytes, because it has the encoding of the user's file. Returns the number
+   * of pools that it leaves out.
+   */
   async downloadPatch(search, key, file) {
     const form = new FormData();
     form.set("key", key);
@@ -33,7 +36,10 @@ export const server = {
     const options = { method: "POST", headers: { "X-CSRFToken": csrf() }, body: form };
     const response = await fetch(`${FIXES}${search.id}/patch/`, options).catch(() => null);
     if (!response) throw new Refusal(t("The server could not be reached."));
-    if (response.ok) return saveBlob(PATCH_FILE, await response.blob());
+    if (response.ok) {
+      saveBlob(PATCH_FILE, await response.blob());
+      return Number(response.headers.get("Distviz-Omitted-Pools"));
+    }
     // a proxy may respond with HTML
     const { error, field } = await response.json().catch(() => ({}));
     throw new Refusal(
