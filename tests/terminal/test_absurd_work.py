@@ -10,6 +10,7 @@ import distviz
 from simulator.python_api import local_runner
 from simulator.scenarios import local_limits, play
 from simulator.terminal.command import CommandError
+from tests.studies.pool_files import write_log
 from tests.studies.questions import single
 
 RATE, FLOOD = "arrivals.rate_per_s", "--set arrivals.rate_per_s=1e7"
@@ -69,6 +70,14 @@ def test_a_load_above_its_range_is_too_much_work_and_another_value_is_invalid(ca
     with pytest.raises(CommandError) as refusal:
         call(f"simulate one-slow-server {option}")
     assert refusal.value.returncode == code
+
+
+@pytest.mark.parametrize("load", [0.002, 1000])
+def test_a_load_that_a_log_cannot_be_scaled_to_is_refused_by_its_flag(call, tmp_path, load):
+    (log := tmp_path / "access.csv").write_bytes(write_log())
+    with pytest.raises(CommandError, match=rf"^--load {load} ") as refusal:
+        call(f"stress calm --recording {log} --load {load}")
+    assert refusal.value.returncode == 2
 
 
 @pytest.mark.parametrize(

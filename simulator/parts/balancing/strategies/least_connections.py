@@ -25,8 +25,7 @@ class LeastConnections(Option):
     config=LeastConnections,
     title=N_("Least connections"),
     family=N_("Load-based"),
-    description=N_("Picks the server with the fewest in-flight requests, as counted by the balancer (join the shortest queue). Scans "
-                   "all servers for every request."),
+    description=N_("Picks the server with the fewest in-flight requests, as counted by the balancer (join the shortest queue)."),
     source="W. Winston, Optimality of the shortest line discipline, J. Appl. Prob. 14, 1977",
     params=lambda config: (TIES.index(config.tie),),
     index=Index(follows_load=True, cells_per_server=CELLS_PER_SERVER),

@@ -31,7 +31,7 @@ def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, share
     config=LeastResponseTime,
     title=N_("Least response time"),
     family=N_("Latency and load reports"),
-    description=N_("Scans all servers and picks the one with the lowest score: average response time × in-flight requests (including "
+    description=N_("Picks the server with the lowest score: average response time × in-flight requests (including "
                    "the new request). A server that has responded slowly is avoided until the others are busy."),
     source="NGINX Plus R32, ngx_http_upstream_module, least_time last_byte (least average response time and least number of "
            "active connections)",

@@ -118,6 +118,7 @@ def plan_strategies(
     )
     if routes:
         details["routes"] = routes
+    _check_load(document, details)
 
     def count_requests(test: PlannedTest, fault_s: float) -> float:
         cell = read_cell(build_scenario(document, details | {"fault_s": fault_s}, rows[0]["strategy"], test, range(servers)))
@@ -232,6 +233,17 @@ def _scale_arrivals(config: Config, factor: float, is_whole: bool) -> Json:
         # Each seed resamples the recording. A standard test is shorter than most recordings, and so takes their busiest hour.
         return rates | {"resampled": True} | ({} if is_whole else {"part": "peak_hour", "repeated": True})
     return rates
+
+
+def _check_load(document: ScenarioDocument, details: Details) -> None:
+    """The scenario's own arrivals are valid, so if a cell's are not, the error names the factor."""
+    try:
+        read_cell(build_scenario(document, details | {"fault_s": 1}, details["rows"][0]["strategy"], CALM, ()))
+    except Mistake as error:
+        if not error.field.startswith("config.arrivals."):
+            raise
+        sentence = Phrase(N_("load {load:g} is out of range for this traffic: {cause}"), load=details["load"], cause=error.sentence)
+        raise type(error)("load", sentence, error.status) from None
 
 
 def _check_custom_actions(document: ScenarioDocument, details: Details) -> None:
