@@ -8,9 +8,9 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.fix_results import FixSearch
 from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
-from simulator.python_api.scenarios import Scenario, Source, find_recordings, load_scenario, variable
+from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.studies import run_job
-from simulator.python_api.suite_requests import add_params, build_request, list_items
+from simulator.python_api.suite_requests import add_params, build_request, find_traffic, list_items
 from simulator.scenarios.document import parse
 from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.study import FixStudy
@@ -57,7 +57,7 @@ def fix(
     loaded = variable(load_scenario(scenario, options, actions=actions, traffic=traffic))
     with user_errors():
         document = parse(loaded.to_dict())
-        inputs = find_recordings(loaded, document)
+        inputs = find_traffic(loaded, document)
         request = build_request(tests, objective, load=load, fault_s=fault_s, seeds=seeds, first_seed=first_seed)
         request = add_params(params, document, request, inputs)
         request |= build_request(

@@ -7,10 +7,10 @@ from simulator.python_api.arguments import ActionLike, Options, check_progress, 
 from simulator.python_api.errors import user_errors
 from simulator.python_api.job import Job
 from simulator.python_api.pool import Progress
-from simulator.python_api.scenarios import Scenario, Source, find_recordings, load_scenario, variable
+from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.stress_results import Stress
 from simulator.python_api.studies import run_job
-from simulator.python_api.suite_requests import add_params, build_request, list_items
+from simulator.python_api.suite_requests import add_params, build_request, find_traffic, list_items
 from simulator.scenarios.document import parse
 from simulator.studies.stress.study import StressStudy
 
@@ -51,7 +51,7 @@ def stress(
     loaded = variable(load_scenario(scenario, options, actions=actions, traffic=traffic))
     with user_errors():
         document = parse(loaded.to_dict())
-        inputs = find_recordings(loaded, document)
+        inputs = find_traffic(loaded, document)
         rows = {"strategies": list_items("strategies", strategies, '["maglev"]'), "all_strategies": all_strategies, "proxy": proxy}
         request = build_request(tests, objective, **rows, load=load, fault_s=fault_s, seeds=seeds, first_seed=first_seed)
         request = add_params(params, document, request, inputs)

@@ -6,6 +6,7 @@ from typing import cast
 
 from simulator.python_api.arguments import as_json, require_type
 from simulator.python_api.errors import DistvizError
+from simulator.python_api.scenarios import Scenario, find_recordings
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.slo_text import parse_slo
 from simulator.studies.stress.request import read_request
@@ -27,6 +28,16 @@ def build_request(tests: Tests | None, objective: str | Mapping[str, object] | N
     }
     given = {name: json.loads(as_json(value, name)) for name, value in wanted.items()}
     return {name: value for name, value in given.items() if as_json(value, name) != as_json(_DEFAULTS.get(name), name)}
+
+
+def find_traffic(loaded: Scenario, document: ScenarioDocument) -> Inputs:
+    """The recordings that `document` replays. A log that it ignores is refused, because the verdict would be taken for that log's."""
+    recordings, log = find_recordings(loaded, document), loaded.inputs.log
+    if log and log.key not in recordings:
+        from simulator.advice.simulation_advice import REPLAY_OPTIONS, UNUSED_LOG  # a stress test needs none of the other advice
+
+        raise DistvizError(UNUSED_LOG.format(options=REPLAY_OPTIONS.format(key=log.key)), "scenario")
+    return recordings
 
 
 def add_params(params: Mapping[str, float] | None, document: ScenarioDocument, request: Json, inputs: Inputs) -> Json:

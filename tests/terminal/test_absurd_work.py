@@ -1,6 +1,7 @@
 """Every command refuses absurd work with the exit code 2 before it simulates anything, and starts work that is only large."""
 
 import json
+import shlex
 from io import StringIO
 
 import pytest
@@ -72,11 +73,22 @@ def test_a_load_above_its_range_is_too_much_work_and_another_value_is_invalid(ca
     assert refusal.value.returncode == code
 
 
+@pytest.mark.parametrize("command", ["stress", "fix"])
+def test_a_log_that_the_scenario_ignores_is_refused_with_options_that_replay_it(call, tmp_path, command):
+    (log := tmp_path / "access.csv").write_bytes(write_log())
+    with pytest.raises(CommandError) as refusal:
+        call(f"{command} calm --recording {log}")
+    assert refusal.value.returncode == 2
+    options = shlex.split(str(refusal.value).partition(" or add ")[2].removesuffix("."))
+    with pytest.raises(Started):
+        call_command(command, "calm", "--recording", log, *options)
+
+
 @pytest.mark.parametrize("load", [0.002, 1000])
 def test_a_load_that_a_log_cannot_be_scaled_to_is_refused_by_its_flag(call, tmp_path, load):
     (log := tmp_path / "access.csv").write_bytes(write_log())
     with pytest.raises(CommandError, match=rf"^--load {load} ") as refusal:
-        call(f"stress calm --recording {log} --load {load}")
+        call(f"stress --recording {log} --load {load}")
     assert refusal.value.returncode == 2
 
 
