@@ -46,14 +46,14 @@ def kind_of_member(content: bytes) -> Kind | None:
     return _kind_of_head(_head(BytesIO(content[:_HEAD_LENGTH])))
 
 
-def is_proxy_config(file: BinaryIO, filename: str) -> bool:
+def is_proxy_config(file: BinaryIO) -> bool:
     """Whether the file configures a supported proxy. Manifests that deploy such a configuration do not count."""
     if archives.is_archive(file):
         return False
     head = _head(file)
     kind = _kind_of_head(head)
     is_other = kind == "traces" or (kind == "kubernetes" and _WORKLOAD.search(head.text))
-    return not is_other and bool(proxy_signs.product_of(file, filename))
+    return not is_other and bool(proxy_signs.classify_head(head.text))
 
 
 def is_proxy_archive(file: BinaryIO) -> bool:

@@ -56,10 +56,15 @@ def product_in(text: str) -> ProductKey | None:
     return min(starts, key=starts.__getitem__, default=None)
 
 
-def product_of(file: BinaryIO, filename: str = "") -> ProductKey | None:
-    """Classify a file by its first bytes and rewind it. None for anything else, such as a log. The name is not needed."""
+def product_of(file: BinaryIO) -> ProductKey | None:
+    """Classify a file by its first bytes and rewind it. None for anything else, such as a log."""
     head = decode_head(peek(file, CHUNK))
     file.seek(0)
+    return classify_head(head)
+
+
+def classify_head(head: str) -> ProductKey | None:
+    """The same for a caller that has decoded the first bytes already."""
     has_late_services = bool(_TRAEFIK.search(head[:HEAD_LENGTH])) and not _TRAEFIK_SERVERS.search(head[:HEAD_LENGTH])
     return product_in(tidy_text(head if has_late_services else head[:HEAD_LENGTH]))
 

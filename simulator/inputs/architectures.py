@@ -40,7 +40,7 @@ def read_architecture(
 ) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
     """The kind of the file, its scenario and the remarks on it. Needs no database."""
     kind = detection.kind_of_file(file, filename)
-    if kind != "traces" and detection.is_proxy_config(file, filename):
+    if kind != "traces" and detection.is_proxy_config(file):
         raise Mistake("file", WRONG_ENDPOINT, status=415)
     return kind or "traces", *uploads.scenario_of_file(
         file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s, threads=threads, pools=pools

@@ -92,7 +92,7 @@ def find_kind(path: Path) -> str | None:
         if head.lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"{") and (b'"distviz-scenario/' in head or b'"distviz-run/' in head):
             return "scenario"
         file.seek(0)
-        if is_proxy_config(file, path.name):
+        if is_proxy_config(file):
             return "proxy"
         if by_content := supported_kind(file, ""):
             return by_content

@@ -84,7 +84,7 @@ def test_every_kind_has_an_example():
 @pytest.mark.parametrize("text", SUPPORTED)
 def test_supported_files_that_quote_other_kinds_are_not_refused(text):
     supported_kind(file := io.BytesIO(text.encode()), "")
-    assert not is_proxy_config(file, "") and (kind_of_file(file, "") == "compose") == ("services:" in text)
+    assert not is_proxy_config(file) and (kind_of_file(file, "") == "compose") == ("services:" in text)
 
 
 def test_proxy_configurations_are_recognised():

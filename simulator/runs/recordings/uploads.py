@@ -125,7 +125,7 @@ def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None
     """The kind of the file, or None for a request log. An explicit mapping implies a log. Raises Mistake for an unsupported kind."""
     if mapping is not None:
         return None
-    if detection.is_proxy_config(file, filename):
+    if detection.is_proxy_config(file):
         return PROXY_CONFIG
     return detection.supported_kind(file, filename) or (PROXY_CONFIG if detection.is_proxy_archive(file) else None)
 

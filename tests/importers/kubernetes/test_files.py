@@ -95,8 +95,8 @@ def test_templates_inside_a_config_map_are_not_helm():
 
 def test_manifests_that_deploy_nginx_are_not_its_configuration():
     configuration = manifest("ConfigMap", "nginx", data={"nginx.conf": "events {} http { upstream shop { server web:80; } }"})
-    assert is_proxy_config(BytesIO(b"upstream shop { server web:80; }"), "")
-    assert not is_proxy_config(BytesIO(yaml.safe_dump_all([configuration, *SHOP]).encode()), "")
+    assert is_proxy_config(BytesIO(b"upstream shop { server web:80; }"))
+    assert not is_proxy_config(BytesIO(yaml.safe_dump_all([configuration, *SHOP]).encode()))
 
 
 def test_an_audit_log_is_not_a_manifest():
