@@ -22,8 +22,8 @@ _WITH_BODY = ("PUT", "PROPFIND", "PROPPATCH")
 Rows = NDArray[np.bool_]
 
 
-def add_logged_traffic(config: Config, setup: ProxySetup, others: Sequence[int], log: Recording, earlier: ProxyOrigin | None) -> Config:
-    """`config` with the share of `log` that the proxy does not repeat, unless the user has stated one, and with its streamed responses.
+def mark_methods(config: Config, setup: ProxySetup, others: Sequence[int], log: Recording, earlier: ProxyOrigin | None) -> Config:
+    """`config` with the share of `log` that the proxy does not repeat, unless the user has stated one.
 
     others: the positions of `config.routes`. earlier: the proxy that the scenario had before.
     """
@@ -36,7 +36,7 @@ def add_logged_traffic(config: Config, setup: ProxySetup, others: Sequence[int],
         routes = [selection, *(selection.routes[position] if selection.routes else selection for position in others)]
         classes = [_mark_unrepeated(each, setup.product, routes[each.route].directives) for each in config.classes]
         config = config.model_copy(update={"non_idempotent_share": share, "classes": classes})
-    return _mark_streams(config, log) if config.service.law == "recorded" else config
+    return config
 
 
 def _mark_unrepeated(request_class: RequestClass, product: ProductKey, directives: Sequence[Directive]) -> RequestClass:
@@ -46,8 +46,10 @@ def _mark_unrepeated(request_class: RequestClass, product: ProductKey, directive
     return request_class.model_copy(update={"non_idempotent_share": float(not is_repeated)})
 
 
-def _mark_streams(config: Config, log: Recording) -> Config:
-    """With several routes, each class is judged by its own route's timeout."""
+def mark_streams(config: Config, log: Recording) -> Config:
+    """`config` must be the setup that wrote `log`. With several routes, each class is judged by its own route's timeout."""
+    if config.service.law != "recorded":
+        return config
     limits_ms = [route.retries.try_timeout_ms for route in config.list_routes()]
     if not config.routes:
         is_streamed = _outlasts(log, np.ones(log.rows, np.bool_), limits_ms[0])
@@ -55,12 +57,12 @@ def _mark_streams(config: Config, log: Recording) -> Config:
     classes = []
     for request_class in config.classes:
         limit_ms = limits_ms[request_class.route]
-        is_streamed = _outlasts(log, _select_rows(log, request_class, config.classes), limit_ms)
+        is_streamed = _outlasts(log, select_rows(log, request_class, config.classes), limit_ms)
         classes.append(request_class.model_copy(update={"streamed_above_ms": limit_ms if is_streamed else None}))
     return config.model_copy(update={"classes": classes})
 
 
-def _select_rows(log: Recording, request_class: RequestClass, classes: Sequence[RequestClass]) -> Rows:
+def select_rows(log: Recording, request_class: RequestClass, classes: Sequence[RequestClass]) -> Rows:
     """The requests that a class may get."""
     rows = np.zeros(log.rows, np.bool_)
     for other in [request_class] if request_class.is_recorded() else classes:

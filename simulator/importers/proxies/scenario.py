@@ -13,9 +13,9 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, name_of, nested
 from simulator.importers.proxies.example_traffic import build_example, check_groups, guess_traffic
 from simulator.importers.proxies.logged_routes import follow_log
-from simulator.importers.proxies.logged_traffic import add_logged_traffic
+from simulator.importers.proxies.logged_traffic import mark_methods, mark_streams
 from simulator.importers.proxies.nginx.selection import server_hash
-from simulator.importers.proxies.pool_routes import Groups, assume_classes, assume_groups, read_routes, record_routes
+from simulator.importers.proxies.pool_routes import Groups, SimulatedRoutes, assume_classes, assume_groups, read_routes, record_routes
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.responsibility import APPLICATION, BALANCER_SIDE, TRAFFIC
@@ -29,6 +29,7 @@ from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.traffic_facts import Facts
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
 
@@ -41,6 +42,15 @@ class Clients(NamedTuple):
 
     timeout_ms: float | None
     has_keys: bool
+
+
+class Overlay(NamedTuple):
+    """The options that a file gives a scenario, and what they were derived from. setup: with the main route selected."""
+
+    config: Config
+    setup: ProxySetup
+    derived: Derived
+    routes: SimulatedRoutes
 
 
 def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: Recording | None = None, has_lanes: bool = True) -> Json:
@@ -57,11 +67,27 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
             Phrase(N_("A proxy configuration applies only to load balancer scenarios, not to {system}."), system=document.system),
         )
     findings = _describe_example(setup) if scenario is None else []
+    old, groups = _choose_routes(setup, document, old, recording, findings)
+    overlay = lay_over(setup, document, old, groups, recording, findings)
+    new = overlay.config if recording is None else mark_streams(overlay.config, recording)
+    new, guesses = guess_traffic(new) if scenario is None else (new, {})
+    actions = _actions(document, old, new, findings)
+    return bare(document.document()) | {
+        "config": new.model_dump(mode="json"),
+        "actions": actions,
+        **({"compare": _lanes(overlay.setup, overlay.derived, new)} if has_lanes else {}),
+        "proxy": record_origin(overlay._replace(config=new), findings, guesses),
+    }
+
+
+def lay_over(
+    setup: ProxySetup, document: ScenarioDocument, old: Config, groups: Groups, recording: Recording | None, findings: list[Finding]
+) -> Overlay:
+    """old: the options of `document`, with classes whose routes are indices into `groups`. What does not fit is added to `findings`."""
     if not old.sources.population or (document.proxy and document.proxy.assumes_clients(old.sources.population)):
         count = assume_clients(setup, old, recording)
         old = old.model_copy(update={"sources": old.sources.model_copy(update={"population": count})})
         findings += [finding("sources.population", "assumed_clients", count=count)] if count else []
-    old, groups = _choose_routes(setup, document, old, recording, findings)
     setup = setup.follow_route(groups[0][0]) if groups else setup
     derived, routes = setup.derive(old.sources.population), read_routes(setup, groups, old.sources.population)
     derived.other_routes = [limit_timeout(route, _client_timeout(document, old)) for route in routes.options]
@@ -69,18 +95,15 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     _place_servers(setup, derived, has_keys, findings)
     new = combine(old, derived, Clients(_client_timeout(document, old), has_keys), bool(document.actions), findings)
     if recording is not None:
-        new = add_logged_traffic(new, setup, [group[0] for group in groups[1:]], recording, document.proxy)
-    new, guesses = guess_traffic(new) if scenario is None else (new, {})
-    actions = _actions(document, old, new, findings)
-    canonical = new.model_dump(mode="json")
-    options = {name: value for name, value in canonical.items() if name not in TRAFFIC}
-    origin = setup.origin(derived, options, findings).model_copy(update={"guesses": guesses})
-    return bare(document.document()) | {
-        "config": canonical,
-        "actions": actions,
-        **({"compare": _lanes(setup, derived, new)} if has_lanes else {}),
-        "proxy": record_routes(origin, setup, routes).model_dump(mode="json"),
-    }
+        new = mark_methods(new, setup, [group[0] for group in groups[1:]], recording, document.proxy)
+    return Overlay(new, setup, derived, routes)
+
+
+def record_origin(overlay: Overlay, findings: list[Finding], guesses: Facts) -> Json:
+    """What a scenario keeps of the file."""
+    options = overlay.config.model_dump(mode="json", exclude=set(TRAFFIC))
+    origin = overlay.setup.origin(overlay.derived, options, findings).model_copy(update={"guesses": guesses})
+    return record_routes(origin, overlay.setup, overlay.routes).model_dump(mode="json")
 
 
 def combine(old: Config, derived: Derived, clients: Clients, has_actions: bool, findings: list[Finding]) -> Config:
