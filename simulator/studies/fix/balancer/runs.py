@@ -19,7 +19,7 @@ from simulator.studies.fix.balancer.shapes import adds_servers_only_for_load, is
 from simulator.studies.fix.balancer.withholding import find_health_path
 from simulator.studies.fix.tasks import Measured, Phase, Role, SetupOf, SetupTest
 from simulator.studies.stress.balancer import pilots
-from simulator.studies.stress.balancer.cells import Runner, passes_cell
+from simulator.studies.stress.balancer.cells import CellTotals, Runner, passes_cell
 from simulator.studies.stress.balancer.faults import SERVER_FAULTS, SPIKE, list_suite
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.routes import list_missed
@@ -29,6 +29,7 @@ from simulator.studies.stress.suite import NO_FAULT, OWN, PlannedTest, list_give
 from simulator.systems.load_balancer.comparison import service_time_ms
 from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.slowest import find_slowest_ms
+from simulator.systems.load_balancer.totals import Totals
 
 SLOWEST = 0.999
 """The quantile of each endpoint's response times that a timeout must not cut off."""
@@ -96,7 +97,11 @@ def measure_test(
         seeds = seeds[:1]
     scenario = build_scenario(document, details, phase, planned, setup["details"]["pilot"]["victims"])
     runs = runner.count(scenario, seeds)
-    cell, objective = runner.add_up(runs), Objective.model_validate(setup["objective"])
+    return summarise_runs(runs, runner.add_up(runs), Objective.model_validate(setup["objective"]))
+
+
+def summarise_runs(runs: Sequence[Totals], cell: CellTotals, objective: Objective) -> Measured:
+    """What two setups are compared by. cell: the total of `runs`."""
     measured = Measured(
         counted=cell["counted"],
         harmed=cell["harmed"],

@@ -10,6 +10,7 @@ from math import sqrt
 from statistics import stdev
 from typing import Literal, NamedTuple
 
+from simulator.judges.objective import Objective
 from simulator.judges.parts_of_traffic import clearly_rises
 from simulator.studies.fix.search.evidence import ORIGINAL, Evidence, Score
 from simulator.studies.fix.tasks import Candidate, Phase
@@ -36,7 +37,7 @@ class Harm(NamedTuple):
     route: int | None = None
 
 
-class _Share(NamedTuple):
+class Share(NamedTuple):
     """requests: the number that it rests on. budget: its error budget. The others are as in Harm."""
 
     kind: HarmKind
@@ -50,16 +51,23 @@ class _Share(NamedTuple):
 def find_harm(evidence: Evidence, phase: Phase, candidate: Candidate, test: int) -> Harm | None:
     """The first share that it makes worse. Both it and the user's setup must have been measured."""
     before, after = evidence.get(phase, ORIGINAL, test), evidence.get(phase, candidate, test)
-    tolerance = USUAL_TOLERANCE if evidence.is_first(test) else TOLERANCE
-    for kind, old, new, count, budget, route in _list_shares(evidence, before, after):
-        allowed = tolerance * min(budget, MAX_BUDGET)
-        is_higher = new > old + allowed + STANDARD_ERRORS * _estimate_error(before, max(old, allowed), count)
-        if is_higher and (route is None or clearly_rises(old, new, count)):
-            return Harm(test, kind, old, new, route)
+    if rise := next(list_rises(before, after, evidence.objective, evidence.is_first(test)), None):
+        return Harm(test, rise.kind, rise.before, rise.after, rise.route)
     # The search's few seeds cannot decide a narrow verdict, and a check need not meet the SLO.
     has_verdict = evidence.is_in_suite(test) or test in evidence.table
     is_decisive = bool(after.measured.get("flaw")) or (phase == "confirm" and has_verdict)
     return Harm(test, "verdict", before.share, after.share) if is_decisive and before.passes and not after.passes else None
+
+
+def list_rises(before: Score, after: Score, objective: Objective, is_usual: bool) -> Iterator[Share]:
+    """The shares that rise by more than the noise and the tolerance. is_usual: the test has the usual load, or the scenario's faults."""
+    tolerance = USUAL_TOLERANCE if is_usual else TOLERANCE
+    for share in list_shares(before, after, objective):
+        allowed = tolerance * min(share.budget, MAX_BUDGET)
+        noise = STANDARD_ERRORS * _estimate_error(before, max(share.before, allowed), share.requests)
+        is_higher = share.after > share.before + allowed + noise
+        if is_higher and (share.route is None or clearly_rises(share.before, share.after, share.requests)):
+            yield share
 
 
 def require_harm(evidence: Evidence, phase: Phase, candidate: Candidate, tests: Sequence[int]) -> list[Harm]:
@@ -78,18 +86,18 @@ def require_any_harm(evidence: Evidence, phase: Phase, candidate: Candidate) -> 
     return []
 
 
-def _list_shares(evidence: Evidence, before: Score, after: Score) -> Iterator[_Share]:
-    objective = evidence.objective
-    yield _Share("failed_or_late", before.share, after.share, before.counted, objective.error_budget)
+def list_shares(before: Score, after: Score, objective: Objective) -> Iterator[Share]:
+    """All that are compared, that of all requests first."""
+    yield Share("failed_or_late", before.share, after.share, before.counted, objective.error_budget)
     count = min(before.unrepeatable.counted, after.unrepeatable.counted)
     if count:
-        yield _Share("unrepeatable", before.unrepeatable.share, after.unrepeatable.share, count, objective.error_budget)
-    yield _Share("failed", before.error_share, after.error_share, before.counted, objective.failure_share)
+        yield Share("unrepeatable", before.unrepeatable.share, after.unrepeatable.share, count, objective.error_budget)
+    yield Share("failed", before.error_share, after.error_share, before.counted, objective.failure_share)
     routes = zip(before.measured.get("routes", ()), after.measured.get("routes", ()), strict=True)
     for route, ((old_count, old_harmed, old_failed), (new_count, new_harmed, new_failed)) in enumerate(routes):
         if count := min(old_count, new_count):
-            yield _Share("failed_or_late", old_harmed / old_count, new_harmed / new_count, count, objective.error_budget, route)
-            yield _Share("failed", old_failed / old_count, new_failed / new_count, count, objective.failure_share, route)
+            yield Share("failed_or_late", old_harmed / old_count, new_harmed / new_count, count, objective.error_budget, route)
+            yield Share("failed", old_failed / old_count, new_failed / new_count, count, objective.failure_share, route)
 
 
 def _estimate_error(before: Score, share: float, count: int) -> float:

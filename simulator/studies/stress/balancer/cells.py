@@ -92,7 +92,11 @@ class Runner:
 
     def observe(self, scenario: CellScenario, seeds: Sequence[int], watched: Sequence[int] = ()) -> list[Observation]:
         """One run for each seed."""
-        return self._observe(read_cell(scenario), seeds, watched)
+        document = read_cell(scenario)
+        config = get_balancer(document)
+        runs = [observe(config, seed, order, watched) for seed, order in self._list_orders(document, seeds)]
+        self._count_cost([run.totals for run in runs])
+        return runs
 
     def count(self, scenario: CellScenario, seeds: Sequence[int]) -> list[Totals]:
         """The totals of one run for each seed. It is faster than `observe`, because it does not locate the late requests."""
@@ -104,8 +108,11 @@ class Runner:
 
     def measure(self, scenario: CellScenario, seeds: Sequence[int], watched: Sequence[int] = ()) -> CellResult:
         """The result of a cell. watched: the servers that its fault hits."""
+        return self.condense(scenario, self.observe(scenario, seeds, watched), watched)
+
+    def condense(self, scenario: CellScenario, runs: Sequence[Observation], watched: Sequence[int]) -> CellResult:
+        """The same for runs that `observe` has made."""
         document = read_cell(scenario)
-        runs = self._observe(document, seeds, watched)
         times_s = [action.at_ns / S for action in document.actions] or [0.0]
         step_s, from_s, until_s = document.duration_s / _count_steps(document, self._steps), min(times_s), max(times_s)
         means = np.mean([run.samples for run in runs], axis=0).round(2)
@@ -137,12 +144,6 @@ class Runner:
         if self._routes:
             totals["routes"] = [add_up_route(route, runs) for route in self._routes]
         return totals
-
-    def _observe(self, document: ScenarioDocument, seeds: Sequence[int], watched: Sequence[int]) -> list[Observation]:
-        config = get_balancer(document)
-        runs = [observe(config, seed, order, watched) for seed, order in self._list_orders(document, seeds)]
-        self._count_cost([run.totals for run in runs])
-        return runs
 
     def _list_orders(self, document: ScenarioDocument, seeds: Sequence[int]) -> Iterator[tuple[int, Order]]:
         """One at a time, because the traffic of a seed may be large."""

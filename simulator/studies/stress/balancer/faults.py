@@ -109,7 +109,7 @@ def list_deployed(config: Config) -> list[list[int]]:
     """The servers that a deploy restarts together, in its order."""
     groups = [group for group in config.servers for _server in range(group.count)]
     servers = [server for server, group in enumerate(groups) if not group.disabled]
-    size = ceil(len(servers) / DEPLOY_BATCHES)
+    size = max(1, ceil(len(servers) / DEPLOY_BATCHES))
     return [servers[first : first + size] for first in range(0, min(len(servers), MAX_DEPLOYED - size + 1), size)]
 
 
@@ -142,6 +142,8 @@ def _adapt(test: SuiteTest, document: ScenarioDocument) -> SuiteTest:
 
 def _list_deploy_actions(params: Mapping[str, float], batches: list[list[int]], window: Window) -> list[Action]:
     """Restarts of a given length are repeated, so that their share of a run does not depend on its duration."""
+    if not batches:  # an edit has disabled every server
+        return []
     if RESTART.key not in params:
         return _list_restarts(batches, window, bool(params["drain"]))
     fault_s, restart_s = (window.until_ns - window.from_ns) / S, params[RESTART.key]

@@ -73,6 +73,12 @@ class Details(TypedDict):
 StrategiesPlan = PlanOf[Details]
 
 
+def check_servers_known(document: ScenarioDocument) -> None:
+    """Raise Mistake if they may be in a file that was not read."""
+    if document.proxy and document.proxy.reports("pool_not_read"):
+        raise _explain_unread(document.proxy.report)
+
+
 def _explain_unread(report: Sequence[Finding]) -> Mistake:
     """A scenario keeps no paths, so each include is named by its place."""
     places = [
@@ -95,8 +101,7 @@ def plan_strategies(
     servers = sum(group.count for group in config.servers)
     if all(group.disabled for group in config.servers):
         raise Mistake("config.servers", N_("All servers are disabled, so there is nothing to test."))
-    if document.proxy and document.proxy.reports("pool_not_read"):
-        raise _explain_unread(document.proxy.report)
+    check_servers_known(document)
     product = request.proxy or (document.proxy.product if document.proxy else "")
     tests, every_row = select_tests(list_suite(document, config), request), list_rows(document, request, product, compares)
     rows = [row for row in every_row if request.all_strategies or not row["is_folded"]]

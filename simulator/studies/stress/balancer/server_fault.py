@@ -30,13 +30,14 @@ def find_server_fault(document: ScenarioDocument, test: PlannedTest, ranked: Seq
 
 def measure_remaining(config: Config, lost: Sequence[int]) -> float:
     """The share of the capacity that is left without these servers; 1 if an autoscaler can replace them."""
-    capacities = _list_capacities(config)
+    capacities = list_capacities(config)
     if config.scaling.maximum is not None or not sum(capacities):
         return 1.0
     return sum(capacity for server, capacity in enumerate(capacities) if server not in lost) / sum(capacities)
 
 
-def _list_capacities(config: Config) -> list[float]:
+def list_capacities(config: Config) -> list[float]:
+    """Of each server, while all are healthy."""
     groups = [group for group in config.servers for _server in range(group.count)]
     return [0.0 if group.backup or group.disabled else group.speed * group.slots for group in groups]
 

@@ -57,10 +57,9 @@ def plan_pools(
         if member["like"] != index:
             continue
         scenario = read_pool(pool)
-        suite = list_suite(scenario, get_balancer(scenario))
-        known |= {test.key for test in suite}
+        known |= {test.key for test in list_suite(scenario, get_balancer(scenario))}
         try:
-            member["plan"] = plan_pool(scenario, _narrow(request, {test.key for test in suite if test.is_default}))
+            member["plan"] = plan_pool(scenario, narrow_tests(scenario, request))
         except Mistake as error:
             member["refusal"] = kept(error.sentence)
             errors.append(error)
@@ -79,10 +78,11 @@ def add_up(members: Sequence[Member], field: str) -> float:
     return sum(number for number in numbers if isinstance(number, int | float))
 
 
-def _narrow(request: RequestT, keys: set[str]) -> RequestT:
-    """A TCP pool, for example, has no test with an HTTP status."""
+def narrow_tests(pool: ScenarioDocument, request: RequestT) -> RequestT:
+    """Without the tests that do not apply. A TCP pool, for example, has none with an HTTP status. Raises Mistake if none is left."""
     if request.tests is None:
         return request
+    keys = {test.key for test in list_suite(pool, get_balancer(pool)) if test.is_default}
     tests = [test for test in request.tests if test.actions or test.key in keys]
     if not tests:
         raise Mistake("tests", N_("None of the selected tests applies to it."))
