@@ -1,0 +1,75 @@
+"""The scenario of an edited pool: its own balancer, with the requests and the machines of the base."""
+
+from collections import Counter
+from collections.abc import Mapping
+from itertools import groupby
+from typing import NamedTuple
+
+from simulator.importers.proxies.derivation import Server
+from simulator.importers.proxies.edits.pairing import pair_names
+from simulator.importers.proxies.edits.requests import BaseRequests
+from simulator.importers.proxies.scenario import lay_over, record_origin
+from simulator.importers.proxies.setup import ProxySetup
+from simulator.scenarios.document import ScenarioDocument, bare, parse
+from simulator.scenarios.recordings.recording import Recording
+from simulator.systems.load_balancer.config import Config, ServerGroup
+
+_OF_TRAFFIC = ("example_traffic", "local_servers", "assumed_routes")
+"""The findings of the base that hold for every edit."""
+
+
+class EditedPool(NamedTuple):
+    """inputs: the recording that it replays, by its key. servers: the index of each server of the base that is still there.
+
+    parents, strayed: see Routed.
+    """
+
+    document: ScenarioDocument
+    setup: ProxySetup
+    inputs: Mapping[str, Recording]
+    servers: Mapping[int, int]
+    parents: list[int]
+    strayed: tuple[str, ...]
+
+
+class BasePool:
+    """One pool of the base. document: its scenario. log: the recording that it replays, if any."""
+
+    def __init__(self, setup: ProxySetup, document: ScenarioDocument, log: Recording | None) -> None:
+        assert document.proxy and isinstance(document.options, Config), "it was imported from `setup`"
+        self.setup, self.document = setup.follow_origin(document.proxy), document
+        self._origin, self._config = document.proxy, document.options
+        self._frame = {name: value for name, value in bare(document.document()).items() if name != "compare"}
+        self._requests = BaseRequests(self.setup, self._origin, self._config, log)
+
+    def apply_edit(self, edited: ProxySetup) -> EditedPool:
+        """edited: the same pool in the other version. Raises Mistake.
+
+        Which responses are streamed is a fact that only the base's timeouts show, so a shorter timeout cuts the others off.
+        """
+        routed = self._requests.route(edited)
+        machines, servers = self._arrange_machines(edited)
+        old = self._config.model_copy(update={"classes": routed.classes, "servers": machines})
+        findings = [found for found in self._origin.report if found.reason in _OF_TRAFFIC]
+        overlay = lay_over(edited, self.document, old, routed.groups, routed.log, findings)
+        config = overlay.config.model_dump(mode="json")
+        for part in (config["arrivals"], config["service"]):
+            if routed.log and "recording" in part:
+                part["recording"] = routed.log.key
+        document = parse(self._frame | {"config": config, "proxy": record_origin(overlay, findings, self._origin.guesses)})
+        inputs = {routed.log.key: routed.log} if routed.log else {}
+        return EditedPool(document, overlay.setup, inputs, servers, routed.parents, routed.strayed)
+
+    def _arrange_machines(self, edited: ProxySetup) -> tuple[list[ServerGroup], dict[int, int]]:
+        """A server keeps its speed and workers wherever it is listed. A new one is of the most common kind."""
+        plain = [group.model_copy(update={"count": 1, **Server()._asdict()}) for group in self._config.servers]
+        old = [plain[index] for index, group in enumerate(self._config.servers) for _server in range(group.count)]
+        before, after = self.setup.selection.addresses, edited.selection.addresses
+        if len(before) != len(old) or not after:  # a file does not list servers that the proxy discovers
+            return list(self._config.servers), {index: index for index in range(min(len(old), len(after) or len(old)))}
+        servers = pair_names(before, after)
+        kinds = [machine.model_dump_json() for machine in old]
+        new = [kinds.index(Counter(kinds).most_common(1)[0][0])] * len(after)
+        for index, place in servers.items():
+            new[place] = kinds.index(kinds[index])
+        return [old[index].model_copy(update={"count": len(list(run))}) for index, run in groupby(new)], servers

@@ -1,0 +1,118 @@
+"""The base of an edit. It fixes the traffic, the service times, the SLO, the durations of the faults and the servers that they hit."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import cached_property
+from typing import BinaryIO, NamedTuple
+
+from simulator.engine.words import N_
+from simulator.importers import logs
+from simulator.importers.proxies.edits.scenario import BasePool
+from simulator.importers.proxies.edits.versions import Version
+from simulator.importers.proxies.setup import ProxySetup
+from simulator.inputs.pool_traffic import order_pools
+from simulator.inputs.simulation_inputs import Options, combined
+from simulator.judges.objective import Objective
+from simulator.reports.sentences import joined
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.pool_documents import format_key, list_pools, name_pool, read_pool
+from simulator.scenarios.traffic_facts import state_traffic
+from simulator.studies.edit.request import EditRequest
+from simulator.studies.fix.balancer.checks import ORDINARY
+from simulator.studies.fix.balancer.plan import Details as CheckDetails
+from simulator.studies.fix.balancer.runs import build_setup
+from simulator.studies.stress.balancer.cells import Runner
+from simulator.studies.stress.balancer.log_gaps import find_log_gap
+from simulator.studies.stress.balancer.pilots import Setup, run_setup
+from simulator.studies.stress.balancer.plan import Details, plan_strategies
+from simulator.studies.stress.pools.plan import narrow_tests
+from simulator.studies.stress.request import StressRequest
+from simulator.studies.stress.suite import PlannedTest
+from simulator.studies.stress.verdict.log_gaps import describe_gap
+from simulator.studies.study import Inputs, Limits
+
+_ONLY_WORKERS = N_("The log shows the rate and the service times. Only the workers can be stated with it.")
+
+
+class LogFile(NamedTuple):
+    """An access log that the base wrote."""
+
+    name: str
+    file: BinaryIO
+
+
+class PlannedPool:
+    """A pool of the base with its conditions. key: stands for it in requests. Raises Mistake if it cannot be tested."""
+
+    def __init__(self, key: str, setup: ProxySetup, document: ScenarioDocument, inputs: Inputs, request: StressRequest) -> None:
+        self.key, self.document = key, document
+        self.name = name_pool(document.document(), 0)
+        self.inputs = {key: inputs[key] for key in document.recordings()}
+        self.base = BasePool(setup, document, next(iter(self.inputs.values()), None))
+        plan = plan_strategies(document, request, self.inputs, Limits(), compares=False)
+        self.details: Details = plan["details"]
+        self.objective = Objective.model_validate(self.details["objective"])
+
+    @cached_property
+    def pilot(self) -> Setup:
+        """The load, and the servers to hit. It takes a few runs."""
+        return run_setup(self.document, self.details, Runner.from_plan(self.details, self.inputs, lambda: None), self.inputs)
+
+    @cached_property
+    def checks(self) -> list[PlannedTest]:
+        """Those with ordinary traffic that apply, as in the search for a fix."""
+        details = CheckDetails(stress=self.details, fault_s={})
+        planned = build_setup(self.document, details, self.pilot, self.inputs)["details"]["tests"]
+        keys = {check.key for check in ORDINARY} - {test["key"] for test in self.details["tests"]}
+        return [test for test in planned if test["key"] in keys]
+
+
+class Baseline:
+    """The base, read once for any number of edits. Raises Mistake, with the field "log" if the log cannot support a verdict.
+
+    pools: the busiest first. refused: why a pool in use cannot be tested, by its name.
+    """
+
+    def __init__(self, version: Version, log: LogFile | None, request: EditRequest) -> None:
+        self.version, self.request = version, request
+        self.log_name = log.name if log else ""
+        self.setup = version.read(request.upstream)
+        split = _read_log(log, self.setup, request) if log else None
+        imported = combined(Options(), None, split, self.setup)
+        self.document = imported.document if log else state_traffic(imported.document, request.traffic.model_dump(exclude_none=True))
+        self.inputs: Inputs = imported.recordings
+        self.pools: list[PlannedPool] = []
+        self.refused: dict[str, Mistake] = dict(self.setup.survey.unread) if self.setup.survey else {}
+        self._plan_pools([pool.setup for pool in order_pools(self.setup, split, None, {})])
+
+    def _plan_pools(self, setups: list[ProxySetup]) -> None:
+        request = self.request.as_stress()
+        for index, (setup, pool) in enumerate(zip(setups, list_pools(self.document), strict=True)):
+            document = read_pool(pool)
+            _check_log(document, self.inputs, setup.product)
+            try:
+                own = narrow_tests(document, request) if setups[1:] else request
+                self.pools.append(PlannedPool(format_key(index), setup, document, self.inputs, own))
+            except Mistake as error:
+                self.refused[setup.upstream] = error
+        if not self.pools:
+            raise self.refused[setups[0].upstream]
+
+
+def _read_log(log: LogFile, setup: ProxySetup, request: EditRequest) -> logs.SplitLog:
+    traffic = request.traffic
+    if traffic.rate_per_s or traffic.service_ms:
+        raise Mistake("traffic", _ONLY_WORKERS)
+    currents = [replace(pool.current(), workers=traffic.workers) for pool in setup.list_pools()]
+    try:
+        return logs.read_pools(log.file, log.name, currents, request.mapping)
+    except Mistake as error:
+        raise Mistake("log", error.sentence, error.status) from None
+
+
+def _check_log(document: ScenarioDocument, inputs: Mapping[str, logs.Recording], product: str) -> None:
+    if gap := find_log_gap(document, inputs, product):
+        texts = describe_gap(gap)
+        advice = Phrase("{advice}\n{lines}", advice=texts.advice, lines="\n".join(texts.lines)) if texts.lines else texts.advice
+        raise Mistake("log", joined(texts.headline, advice))

@@ -1,0 +1,71 @@
+"""The runs of one pool in one test. They depend on nothing else, so any process can compute them, and equal ones are computed once."""
+
+import json
+from collections.abc import MutableMapping, Sequence
+from hashlib import sha256
+from typing import NamedTuple
+
+from simulator.judges.objective import Objective
+from simulator.studies.edit.variants import PoolVariant
+from simulator.studies.fix.balancer import plan as fix_plan
+from simulator.studies.fix.balancer.runs import summarise_runs
+from simulator.studies.fix.search.evidence import Score
+from simulator.studies.stress.balancer.cell_documents import CellScenario
+from simulator.studies.stress.balancer.cells import CellResult, Runner
+from simulator.studies.stress.balancer.plan import Details
+from simulator.studies.stress.balancer.server_fault import find_server_fault
+from simulator.studies.stress.suite import PlannedTest
+from simulator.studies.study import Beat, Inputs
+
+CHECK_SEEDS = 4
+"""No table shows a check, so it gets only the seeds that a clear difference needs."""
+
+
+class Cell(NamedTuple):
+    """key: equal for cells with equal results. watched: the servers that its fault hits. is_check: it is not in the table."""
+
+    key: str
+    scenario: CellScenario
+    details: Details
+    test: PlannedTest
+    seeds: range
+    watched: Sequence[int]
+    is_check: bool
+    inputs: Inputs
+
+
+class Outcome(NamedTuple):
+    """result: what explains a cell of the table; None for a check."""
+
+    score: Score
+    result: CellResult | None
+
+
+Outcomes = MutableMapping[str, Outcome]
+"""By the key of a cell. They can be kept from one edit to the next."""
+
+
+def plan_cell(pool: PoolVariant, test: PlannedTest, most_seeds: int | None = None) -> Cell:
+    """test: one of the base's tests or checks."""
+    details, is_check = pool.details, test not in pool.details["tests"]
+    count = min(details["seeds"], most_seeds or (CHECK_SEEDS if is_check else details["seeds"]))
+    seeds = range(details["first_seed"], details["first_seed"] + count)
+    phases = fix_plan.Details(stress=details, fault_s={"confirm": details["fault_s"]})
+    scenario = fix_plan.build_scenario(pool.document, phases, "confirm", test, pool.victims)
+    fault = find_server_fault(pool.document, test, pool.victims)
+    watched = fault.servers if fault else ()
+    limits = details["late_ms"], details["routes"], details["has_default_slo"]
+    identity = json.dumps([scenario | {"title": ""}, test, limits, list(seeds), watched], sort_keys=True)
+    return Cell(sha256(identity.encode()).hexdigest(), scenario, details, test, seeds, watched, is_check, pool.edited.inputs)
+
+
+def compute_cell(cell: Cell, beat: Beat = lambda: None) -> Outcome:
+    """beat: is called often, and may raise to cancel the work."""
+    runner = Runner.from_plan(cell.details, cell.inputs, beat, test=cell.test)
+    objective = Objective.model_validate(cell.details["objective"])
+    if cell.is_check:
+        totals = runner.count(cell.scenario, cell.seeds)
+        return Outcome(Score(summarise_runs(totals, runner.add_up(totals), objective)), None)
+    runs = runner.observe(cell.scenario, cell.seeds, cell.watched)
+    result = runner.condense(cell.scenario, runs, cell.watched)
+    return Outcome(Score(summarise_runs([run.totals for run in runs], result, objective)), result)

@@ -1,0 +1,55 @@
+"""Whether an edit makes a test better or worse, and whether reverting some lines undoes that."""
+
+from typing import Literal, NamedTuple
+
+from simulator.judges.objective import Objective
+from simulator.judges.ordering import MARGIN
+from simulator.studies.fix.search.evidence import Score
+from simulator.studies.fix.search.harm import Share, list_rises, list_shares
+
+Direction = Literal["better", "worse"]
+
+UNDONE = 1 / 3
+"""Lines are responsible for a change if reverting them undoes at least this part of it."""
+
+
+class Change(NamedTuple):
+    """share: the one that shows it, with the base as `before`."""
+
+    direction: Direction
+    share: Share
+
+
+def find_change(base: Score, edited: Score, objective: Objective, is_usual: bool) -> Change | None:
+    """None if the difference may be noise, or is too small to matter. is_usual: the test has no fault.
+
+    A share counts as in the search for a fix, where no gain makes up for a loss. The exception is that fewer requests suffer, but
+    more of them with an error: the user has chosen that trade, unless it breaks the SLO.
+    """
+    gains = list_rises(edited, base, objective, is_usual)
+    gain = next((share for share in gains if share.kind != "failed" and _is_clear(share, edited, base)), None)
+    breaks_slo = base.passes and not edited.passes
+    for share in list_rises(base, edited, objective, is_usual):
+        is_traded = gain is not None and share.kind == "failed"
+        if breaks_slo or (_is_clear(share, base, edited) and not is_traded):
+            return Change("worse", share)
+    return Change("better", gain._replace(before=gain.after, after=gain.before)) if gain else None
+
+
+def measure_reverted(change: Change, base: Score, reverted: Score, objective: Objective) -> float:
+    """The share of `change` in the version with some lines reverted."""
+    shares = {(share.kind, share.route): share.after for share in list_shares(base, reverted, objective)}
+    return shares.get((change.share.kind, change.share.route), reverted.share)
+
+
+def is_undone(change: Change, reverted: float) -> bool:
+    """reverted: from `measure_reverted`."""
+    before, after = change.share.before, change.share.after
+    return (after - reverted) / (after - before) >= UNDONE
+
+
+def _is_clear(share: Share, before: Score, after: Score) -> bool:
+    """Both versions had the same requests, so for the share of all of them the seeds must agree too."""
+    if share.kind == "failed_or_late" and share.route is None:
+        return after.is_worse_than(before)
+    return share.after > (1 + MARGIN) * share.before

@@ -1,0 +1,61 @@
+"""What one open editor has in memory: its base, the latest edit, and the cells that have been computed. Nothing is stored."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from pkgutil import resolve_name
+from typing import cast
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Mistake
+from simulator.studies.edit.baseline import Baseline
+from simulator.studies.edit.cells import Cell, Outcome, compute_cell
+from simulator.studies.edit.comparison import Comparison
+from simulator.studies.edit.variants import Variant
+from simulator.studies.study import Beat
+
+Body = Mapping[str, object]
+Replies = Iterator[Mapping[str, object] | None]
+"""JSON for the page, in the active language. None marks a moment at which the caller may drop the work or turn to another request."""
+
+HANDLERS = {
+    "open": "comparing:open_base",
+    "edit": "comparing:compare_edit",
+}
+"""By the kind of request: a function of this package that takes the session and the body, and returns Replies."""
+KEPT_CELLS = 2000
+"""Enough to undo many edits without a run."""
+
+
+class Session:
+    """beat: is called often during a run, and may raise to cancel it."""
+
+    def __init__(self, beat: Beat = lambda: None) -> None:
+        self.beat = beat
+        self.baseline: Baseline | None = None
+        self.base: Variant | None = None
+        self.comparison: Comparison | None = None
+        self.outcomes: dict[str, Outcome] = {}
+
+    def answer(self, kind: str, body: Body) -> Replies:
+        """The replies to one request. Raises Mistake, also between them."""
+        if kind not in HANDLERS:
+            raise Mistake("kind", N_("The editor has no such request."))
+        handle = cast(Callable[[Session, Body], Replies], resolve_name(f"{__package__}.{HANDLERS[kind]}"))
+        return handle(self, body)
+
+    def get_comparison(self) -> Comparison:
+        """That of the latest edit that could be read. Raises Mistake if there is none."""
+        if self.comparison is None:
+            raise Mistake("", N_("Open a configuration first."), status=409)
+        return self.comparison
+
+    def compute(self, cells: Iterable[Cell]) -> Iterator[None]:
+        """Add the outcomes of those that have none yet."""
+        for cell in cells:
+            if cell.key not in self.outcomes:
+                self.outcomes[cell.key] = compute_cell(cell, self.beat)
+                yield
+
+    def drop_old_cells(self) -> None:
+        """Between two edits. An earlier comparison keeps its own."""
+        if len(self.outcomes) > 2 * KEPT_CELLS:
+            self.outcomes = dict(list(self.outcomes.items())[-KEPT_CELLS:])

@@ -1,0 +1,106 @@
+"""Sorts the changed lines of an edit into those that the simulation depends on and the rest, by reading the files with them reverted."""
+
+from collections.abc import Iterator, Sequence
+from math import ceil
+from typing import NamedTuple
+
+from simulator.importers.proxies.edits.differences import Hunk, list_hunks, revert, split_hunk
+from simulator.scenarios.mistake import Mistake
+from simulator.studies.edit.baseline import Baseline
+from simulator.studies.edit.variants import Variant
+
+MAX_SUSPECTS = 8
+"""Each is run in every test that changed, so a larger edit is reverted in groups of lines."""
+MAX_READINGS = 100
+"""So many versions of the files are read at most. Lines that are not sorted by then stay together."""
+
+
+class Suspect(NamedTuple):
+    """Changed lines that the simulation depends on. reverted: the edit without them; None if that is not a valid configuration."""
+
+    hunks: tuple[Hunk, ...]
+    reverted: Variant | None
+
+
+class Suspects:
+    """hunks: all changes but those of comments and formatting. `search` fills `simulated` and `unsimulated`."""
+
+    def __init__(self, baseline: Baseline, base: Variant, edited: Variant) -> None:
+        self._baseline, self._base, self._edited = baseline, base, edited
+        self._is_alike = base.signatures == edited.signatures
+        self._addresses = base.list_addresses() | edited.list_addresses()
+        self._read: dict[tuple[Hunk, ...], Variant | None] = {}
+        self.hunks = list_hunks(base.version, edited.version)
+        if not (self.hunks or self._is_alike):
+            self.hunks = list_hunks(base.version, edited.version, counts_indentation=True)
+        self.simulated: list[Suspect] = []
+        self.unsimulated: list[Hunk] = list(self.hunks) if self._is_alike else []
+
+    def search(self) -> Iterator[None]:
+        """Yields after each reading, so that the caller can give up."""
+        if self._is_alike:
+            return
+        self._read[tuple(self.hunks)] = self._base
+        found: list[tuple[Hunk, ...]] = []
+        yield from self._bisect(tuple(self.hunks), found)
+        size = max(1, ceil(len(found) / MAX_SUSPECTS))
+        for first in range(0, len(found), size):
+            hunks = tuple(hunk for group in found[first : first + size] for hunk in group)
+            self.simulated.append(Suspect(hunks, self._revert(hunks)))
+            yield
+
+    def _bisect(self, hunks: tuple[Hunk, ...], found: list[tuple[Hunk, ...]]) -> Iterator[None]:
+        """Halves that cannot be reverted alone, such as the two ends of a block or of a renaming, stay together."""
+        if not self._matters(hunks):
+            self.unsimulated += hunks
+            return
+        parts = hunks if hunks[1:] else tuple(split_hunk(hunks[0]))
+        if len(parts) < 2 or len(self._read) >= MAX_READINGS:
+            found.append(parts if len(parts) == 1 else hunks)
+            return
+        alone = []
+        for half in _halve(parts):
+            alone.append(self._revert(half) is not None)
+            yield
+        if all(alone) and any(map(self._matters, _halve(parts))):
+            for half in _halve(parts):
+                yield from self._bisect(half, found)
+        else:
+            yield from self._take_singly(parts, found)
+
+    def _take_singly(self, parts: Sequence[Hunk], found: list[tuple[Hunk, ...]]) -> Iterator[None]:
+        separable: list[Hunk] = []
+        for part in parts[: max(0, MAX_READINGS - len(self._read))]:
+            separable += [part] if self._revert((part,)) else []
+            yield
+        rest = tuple(part for part in parts if part not in separable)
+        if not any(self._matters(group) for group in (rest, *((part,) for part in separable)) if group):
+            found.append(tuple(parts))  # each of them alone is enough
+            return
+        for part in separable:
+            yield from self._bisect((part,), found)
+        if rest and self._matters(rest):
+            found.append(rest)
+        else:
+            self.unsimulated += rest
+
+    def _matters(self, hunks: tuple[Hunk, ...]) -> bool:
+        reverted = self._revert(hunks)
+        return reverted is None or reverted.signatures != self._edited.signatures
+
+    def _revert(self, hunks: tuple[Hunk, ...]) -> Variant | None:
+        """NGINX takes the name of an upstream that is gone for a host, so a server that neither version has makes it invalid too."""
+        if hunks not in self._read:
+            try:
+                variant = Variant(self._baseline, revert(self._edited.version, hunks))
+            except Mistake:
+                self._read[hunks] = None
+            else:
+                is_whole = variant.pools.keys() >= self._edited.pools.keys() and variant.list_addresses() <= self._addresses
+                self._read[hunks] = variant if is_whole else None
+        return self._read[hunks]
+
+
+def _halve(hunks: tuple[Hunk, ...]) -> tuple[tuple[Hunk, ...], tuple[Hunk, ...]]:
+    middle = len(hunks) // 2
+    return hunks[:middle], hunks[middle:]

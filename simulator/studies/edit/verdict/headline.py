@@ -1,0 +1,84 @@
+"""The verdict on an edit, or on the configuration while it is unchanged."""
+
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.reports.model import Severity
+from simulator.reports.sentences import counted, joined, sentence
+from simulator.reports.units import number
+from simulator.scenarios.mistake import Phrase
+from simulator.studies.edit.model import EditCell, EditFinding, EditResult, EditRow
+from simulator.studies.stress.suite import NO_FAULT
+
+_BETTER = (N_("your edit improves {count} test"), N_("your edit improves {count} tests"))
+_WORSE = (N_("your edit makes {count} test worse"), N_("your edit makes {count} tests worse"))
+_BOTH = (N_("your edit improves {count} test and makes {worse} worse"), N_("your edit improves {count} tests and makes {worse} worse"))
+_FINDING = N_("{title}: {text}")
+
+
+class Verdict(NamedTuple):
+    """claim: a clause. focus: the keys of a row and a test."""
+
+    claim: str
+    detail: str
+    severity: Severity
+    focus: tuple[str, str] | None
+
+
+def decide_verdict(result: EditResult, is_edited: bool, is_simulated: bool) -> Verdict:
+    """result: with its table and findings. is_edited: any text differs. is_simulated: the simulation of some pool differs."""
+    if result.findings:
+        return _judge_changes(result)
+    unchanged = _judge_configuration(result)
+    caveat = result.unsimulated[0].text if result.unsimulated else ""
+    if is_simulated:
+        severity = Severity.UNDECIDED if caveat else Severity.OK
+        detail = caveat or Phrase(N_("No difference is larger than the noise."))
+        return Verdict(Phrase(N_("your edit makes no test clearly better or worse")), detail, severity, unchanged.focus)
+    if caveat:
+        return Verdict(Phrase(N_("your edit changes nothing that is simulated")), caveat, Severity.UNDECIDED, unchanged.focus)
+    if is_edited:
+        claim = Phrase(N_("your edit changes only comments and formatting"))
+        return Verdict(claim, sentence(unchanged.claim), Severity.OK, unchanged.focus)
+    return unchanged
+
+
+def _judge_changes(result: EditResult) -> Verdict:
+    first = result.findings[0]
+    worse = sum(finding.change == "worse" for finding in result.findings)
+    better = len(result.findings) - worse
+    if not worse:
+        claim, severity = counted(better, _BETTER), Severity.OK
+    else:
+        claim = counted(better, _BOTH, worse=number(worse)) if better else counted(worse, _WORSE)
+        severity = Severity.WARNING if better and first.test != NO_FAULT else Severity.FAILURE
+    shown = next((finding for finding in result.findings if not finding.is_check), None)
+    focus = (shown.pool, shown.test) if shown else _judge_configuration(result).focus
+    caveat = result.unsimulated[0].text if result.unsimulated and not worse else ""
+    return Verdict(claim, joined(_summarise(first), caveat), severity, focus)
+
+
+def _summarise(finding: EditFinding) -> str:
+    cause = finding.cause if finding.change == "worse" else ""
+    return joined(Phrase(_FINDING, title=finding.title, text=finding.text), cause, finding.evidence)
+
+
+def _judge_configuration(result: EditResult) -> Verdict:
+    cells = [(row, test, cell) for row in result.rows for test, cell in zip(result.tests, row.cells, strict=True) if cell.state != "none"]
+    if not cells:
+        return Verdict(Phrase(N_("no pool was tested")), "", Severity.UNDECIDED, None)
+    row, test, worst = max(cells, key=lambda entry: _rank_cell(entry[2]))
+    passed = sum(cell.state == "pass" for _row, _test, cell in cells)
+    claim = Phrase(N_("your configuration passes {passed} of {count} tests"), passed=number(passed), count=number(len(cells)))
+    if passed == len(cells):
+        return Verdict(claim, "", Severity.OK, (row.key, test.key))
+    return Verdict(claim, _name_worst(row, test.title, worst), Severity.WARNING, (row.key, test.key))
+
+
+def _rank_cell(cell: EditCell) -> tuple[bool, float]:
+    return cell.state != "pass", (cell.share.value if cell.share else None) or 0
+
+
+def _name_worst(row: EditRow, test: str, cell: EditCell) -> str:
+    title = Phrase(N_("{test} in {pool}"), test=test, pool=row.title)
+    return joined(Phrase(N_("Worst: {test}."), test=title), sentence(cell.cause))

@@ -1,0 +1,84 @@
+"""The table of a comparison: one row for each pool, with the base's value beside the edit's."""
+
+from collections.abc import Mapping, Sequence
+
+from simulator.engine.words import N_
+from simulator.reports.sentences import capitalised, counted
+from simulator.reports.units import UNKNOWN, number
+from simulator.scenarios.mistake import Phrase
+from simulator.studies.edit.cells import Outcome
+from simulator.studies.edit.changes import Change
+from simulator.studies.edit.comparison import Comparison, Pair
+from simulator.studies.edit.model import EditCell, EditRow
+from simulator.studies.edit.variants import PoolVariant
+from simulator.studies.question.wording import significant
+from simulator.studies.stress.balancer.faults import SUITE
+from simulator.studies.stress.balancer.options import get_balancer
+from simulator.studies.stress.balancer.server_fault import list_capacities
+from simulator.studies.stress.tasks import SETUP, Task
+from simulator.studies.stress.verdict.balancer.causes import explain_cell
+from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
+from simulator.studies.stress.verdict.balancer.names import SERVERS, describe_tests
+from simulator.studies.stress.verdict.measures import choose_state, describe_slo, format_share
+from simulator.studies.stress.verdict.model import StressTest, Value
+from simulator.studies.study import TaskResult
+
+Changes = Mapping[tuple[str, str], Change]
+"""By the keys of the pool and the test."""
+
+
+def build_grid(pool: PoolVariant, outcomes: Sequence[Outcome | None] = ()) -> Grid:
+    """The pool as the only row of a stress test, which explains its cells. outcomes: one for each test."""
+    pilot = pool.planned.pilot
+    capacity, base_capacity = sum(list_capacities(pool.config)), sum(list_capacities(get_balancer(pool.planned.document)))
+    load = pilot["load"] * base_capacity / capacity if capacity else pilot["load"]
+    results: dict[Task, TaskResult] = {SETUP: pilot | {"victims": pool.victims, "load": load}}
+    results |= {Task(OWN_ROW, test): outcome.result for test, outcome in enumerate(outcomes) if outcome}
+    return Grid(pool.document, pool.details, results)
+
+
+def list_columns(comparison: Comparison) -> tuple[StressTest, ...]:
+    """The tests of all pools, in the order of the suite, each as the busiest pool has it."""
+    columns: dict[str, StressTest] = {}
+    for pool in comparison.base.pools.values():
+        if any(test["key"] not in columns for test in pool.details["tests"]):
+            columns = {test.key: test for test in describe_tests(build_grid(pool))[0]} | columns
+    order = [test.key for test in SUITE]
+    return tuple(sorted(columns.values(), key=lambda test: order.index(test.key) if test.key in order else len(order)))
+
+
+def describe_row(comparison: Comparison, key: str, columns: Sequence[StressTest], changes: Changes) -> EditRow:
+    """key: that of a pool which both versions have."""
+    pool = comparison.edited.pools[key]
+    pairs = [pair for pair in comparison.tests if pair.pool == key]
+    grid = build_grid(pool, [comparison.outcomes.get(pair.edited.key) for pair in pairs])
+    cells = {pair.test["key"]: _describe_cell(comparison, pair, grid, index, changes) for index, pair in enumerate(pairs)}
+    rate = number(significant(pool.planned.pilot["rate_per_s"], 2))
+    servers = counted(sum(group.count for group in pool.config.servers if not group.disabled), SERVERS)
+    source = comparison.baseline.log_name if pool.planned.inputs else Phrase(N_("example"))
+    return EditRow(
+        key,
+        pool.document.proxy.names.pool if pool.document.proxy and pool.document.proxy.names else key,
+        Phrase(N_("{servers} · {rate}/s"), servers=servers, rate=rate),
+        describe_slo(pool.planned.objective, pool.details["has_default_slo"]),
+        Phrase(N_("Traffic: {source}, {rate} requests/s"), source=source, rate=rate),
+        tuple(cells.get(test.key, EditCell("none")) for test in columns),
+    )
+
+
+def _describe_cell(comparison: Comparison, pair: Pair, grid: Grid, index: int, changes: Changes) -> EditCell:
+    outcomes, budget = comparison.outcomes, grid.objective.error_budget
+    before = _describe_share(outcomes[pair.base.key], budget) if pair.base.key in outcomes else None
+    preview = next((other.edited for other in comparison.previews if other[:2] == pair[:2]), pair.edited)
+    outcome = outcomes.get(pair.edited.key) or outcomes.get(preview.key)
+    if outcome is None:
+        return EditCell("pending", before=before)
+    state, share = choose_state(outcome.score.passes, outcome.score.share), _describe_share(outcome, budget)
+    if pair.edited.key not in outcomes:
+        return EditCell(state, share, before, is_provisional=True)
+    cause, change = explain_cell(grid, OWN_ROW, index), changes.get((pair.pool, pair.test["key"]))
+    return EditCell(state, share, before, change.direction if change else "", cause=capitalised(cause.title), detail=cause.detail)
+
+
+def _describe_share(outcome: Outcome, budget: float) -> Value:
+    return Value(outcome.score.share, format_share(outcome.score.share, budget)) if outcome.score.counted else Value(None, UNKNOWN)

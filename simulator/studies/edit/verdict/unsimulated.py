@@ -1,0 +1,47 @@
+"""The parts of an edit whose effect the simulation cannot show. Silence about them would read as "no change"."""
+
+from collections.abc import Iterator
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.report import warnings_in
+from simulator.reports.sentences import shortlist
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.proxy_origin import Finding
+from simulator.studies.edit.comparison import Comparison
+from simulator.studies.edit.model import Unsimulated
+from simulator.studies.edit.variants import PoolVariant
+from simulator.studies.edit.verdict.places import list_places, name_places
+
+_LINES = N_("Not simulated, or without effect on the simulation: {lines}.")
+_REMOVED = N_("No route leads to {pool} any more. Where its requests go now is not simulated.")
+_ADDED = N_("The new pool {pool} is not tested, because the base has no requests for it.")
+_STRAYED = N_("Requests to {routes} no longer go to {pool}. That is not simulated: they still count for it.")
+_REFUSED = N_("{name} is not tested. {cause}")
+
+
+def list_unsimulated(comparison: Comparison) -> Iterator[Unsimulated]:
+    """Pools and routes first. The lines are complete only when the comparison is done."""
+    base, edited = comparison.base, comparison.edited
+    for key, pool in base.pools.items():
+        if key not in edited.pools:
+            yield Unsimulated(Phrase(_REMOVED, pool=pool.planned.name))
+        elif strayed := edited.pools[key].edited.strayed:
+            yield Unsimulated(Phrase(_STRAYED, routes=shortlist(strayed), pool=pool.planned.name))
+    for name in edited.added:
+        yield Unsimulated(Phrase(_ADDED, pool=name))
+    if places := list_places(sorted(comparison.suspects.unsimulated)):
+        yield Unsimulated(Phrase(_LINES, lines=name_places(places, len(edited.version.texts) > 1)), places)
+    added = [found for key, pool in edited.pools.items() for found in _list_new_findings(base.pools[key], pool)]
+    yield from map(Unsimulated, dict.fromkeys(warnings_in(added)))
+
+
+def list_untested(comparison: Comparison) -> list[str]:
+    """The pools of the base that have no row."""
+    return [Phrase(_REFUSED, name=name, cause=error.sentence) for name, error in comparison.baseline.refused.items()]
+
+
+def _list_new_findings(base: PoolVariant, edited: PoolVariant) -> list[Finding]:
+    """A changed line may be simulated only in part, as its pool's report then says."""
+    before, after = (pool.document.proxy.report if pool.document.proxy else [] for pool in (base, edited))
+    known = {(found.directive, found.reason) for found in before}
+    return [found for found in after if (found.directive, found.reason) not in known]
