@@ -1,8 +1,8 @@
 """The Python API, which `import distviz` exposes. It needs no server, database or broker, and does not set up Django.
 
 scenarios.py turns a key, file, document or custom system into a Scenario; readers.py and architectures.py import other formats. runs.py,
-comparisons.py, experiments.py, stress_tests.py, fixes.py, questions.py and hunts.py validate their arguments (arguments.py), have the
-layers below compute, and return result objects with tables (tables.py). Runs and comparisons also have a playable stage (stage.py).
+comparisons.py, experiments.py, stress_tests.py, edits.py, fixes.py, questions.py and hunts.py validate their arguments (arguments.py), have
+the layers below compute, and return result objects with tables (tables.py). Runs and comparisons also have a playable stage (stage.py).
 checks.py checks histories. The layers below decide all verdicts, and errors.py converts validation errors to DistvizError.
 
 A study becomes a Job (job.py), which studies.py has computed on local cores (local_runner.py, pool.py) or on a server (remote_runner.py).
@@ -22,6 +22,8 @@ _MODULES = {
     "experiments": ("Experiment", "experiment"),
     "stress_tests": ("stress",),
     "stress_results": ("Stress",),
+    "edits": ("stress_edit",),
+    "edit_results": ("EditStress",),
     "fixes": ("fix",),
     "fix_results": ("FixSearch",),
     "questions": ("ask", "list_questions"),

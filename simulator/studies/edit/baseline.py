@@ -52,6 +52,7 @@ class PlannedPool:
         self.base = BasePool(setup, document, next(iter(self.inputs.values()), None))
         plan = plan_strategies(document, request, self.inputs, Limits(), compares=False)
         self.details: Details = plan["details"]
+        self.runs, self.requests = plan["runs"], plan["requests"]
         self.objective = Objective.model_validate(self.details["objective"])
 
     @cached_property

@@ -63,6 +63,7 @@ exit codes:
         add_suite(parser)
         _add_rows(parser)
         add_inputs(parser)
+        parser.add_argument("--base", metavar="FILE", help="compare --proxy-config with this earlier version: a file, a folder or -")
         add_systems(parser)
         add_workers(parser)
         parser.add_argument("--measure", choices=MEASURES, help="the numbers that the table shows (default: failed_or_late)")
@@ -74,6 +75,11 @@ exit codes:
         self, *args: object, scenario: str | None = None, systems: Path | None = None, proxy: str | None = None, **options: object
     ) -> None:
         """Print the result, save and open it, and exit with its verdict."""
+        if self.options["base"] is not None:
+            from simulator.terminal.edit_command import compare_with_base
+
+            compare_with_base(self)
+            return
         path = output_path(self.options, suffixes=SUFFIXES)
         with compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)

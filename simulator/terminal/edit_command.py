@@ -1,0 +1,72 @@
+"""`stress --base`: compares an edited proxy configuration with its base, and exits with 1 only for a regression."""
+
+import json
+from collections.abc import Mapping
+from typing import cast
+
+from simulator.python_api.edits import compare_files
+from simulator.python_api.suite_requests import Json, build_request
+from simulator.scenarios.checked import loaded
+from simulator.terminal.command import CommandError, TerminalCommand
+from simulator.terminal.suite_options import NOT_PASSED, SuiteArguments, read_suite
+
+_SET_BY_FILES = "the two configurations are compared as they are. Make the change in the edited one."
+_ONE_STRATEGY = "each version is tested with its own strategy."
+_SET_BY_BASE = "the base describes the setup that wrote the log."
+_REFUSED = {
+    "scenario": ("A scenario", "the base and its log fix the conditions."),
+    "pairs": ("--set", _SET_BY_FILES),
+    "servers": ("--servers", _SET_BY_FILES),
+    "preset": ("--preset", _SET_BY_FILES),
+    "today": ("--today", _SET_BY_BASE),
+    "today_strategy": ("--today-strategy", _SET_BY_BASE),
+    "strategies": ("--strategies", _ONE_STRATEGY),
+    "all_strategies": ("--all-strategies", _ONE_STRATEGY),
+    "proxy": ("--proxy", _ONE_STRATEGY),
+    "systems": ("--systems", _ONE_STRATEGY),
+    "measure": ("--measure", "the versions are compared by the requests that fail or are late."),
+    "open": ("--open", 'to see an edit in the browser, start distviz and choose "Test a config".'),
+    "server": ("--server", "the comparison runs on this machine. A server offers it as POST /api/edits/."),
+    "token": ("--token", "the comparison runs on this machine."),
+}
+"""The other options of `stress`, each with its name and the reason."""
+
+
+def compare_with_base(command: TerminalCommand) -> None:
+    """Print the result, save it, and exit with its verdict."""
+    options = command.options
+    _check_options(options)
+    suite = read_suite(options)
+    edited, base, log = str(options["proxy_config"]), str(options["base"]), cast(str | None, options["recording"])
+    with command.start(), command.forking():
+        progress = command.progress.step("Testing")
+        found = compare_files(edited, base, log, _build_request(options, suite), suite["params"], suite["jobs"], progress)
+    command.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False) if options["json"] else found.result.headline)
+    command.exit_with(0 if found.ok else NOT_PASSED)
+
+
+def _check_options(options: Mapping[str, object]) -> None:
+    if not (options["proxy_config"] and options["base"]):
+        raise CommandError("--base OLD is compared with --proxy-config NEW. Specify a file or folder for both.")
+    if options["proxy_config"] == options["base"] == "-":
+        raise CommandError("Only one of --base and --proxy-config can be read from standard input.")
+    if options["mapping"] is not None and options["recording"] is None:
+        raise CommandError("--mapping names the columns of a log. Add --recording LOG.")
+    for name, (flag, reason) in _REFUSED.items():
+        if options[name] is not None and options[name] is not False and options[name] != []:
+            raise CommandError(f"{flag} cannot be combined with --base: {reason}")
+
+
+def _build_request(options: Mapping[str, object], suite: SuiteArguments) -> Json:
+    stated = {"rate_per_s": options["rate"], "service_ms": options["service_time"], "workers": options["workers"]}
+    return build_request(
+        suite["tests"],
+        suite["objective"],
+        load=suite["load"],
+        fault_s=suite["fault_s"],
+        seeds=suite["seeds"],
+        first_seed=suite["first_seed"],
+        upstream=options["upstream"],
+        mapping=loaded(str(options["mapping"])) if options["mapping"] else None,
+        traffic={fact: value for fact, value in stated.items() if value is not None} or None,
+    )
