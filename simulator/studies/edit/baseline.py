@@ -2,13 +2,14 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import BinaryIO, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.importers import logs
 from simulator.importers.proxies.edits.scenario import BasePool
 from simulator.importers.proxies.edits.versions import Version
+from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.inputs.pool_traffic import order_pools
 from simulator.inputs.simulation_inputs import Options, combined
@@ -16,7 +17,8 @@ from simulator.judges.objective import Objective
 from simulator.reports.sentences import joined
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.pool_documents import format_key, list_pools, name_pool, read_pool
+from simulator.scenarios.pool_documents import format_key, list_pools, read_pool
+from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.traffic_facts import state_traffic
 from simulator.studies.edit.request import EditRequest
 from simulator.studies.fix.balancer.checks import ORDINARY
@@ -36,7 +38,7 @@ _ONLY_WORKERS = N_("The log shows the rate and the service times. Only the worke
 
 
 class LogFile(NamedTuple):
-    """An access log that the base wrote."""
+    """An access log that the base wrote. The file must stay open, because an edit that hashes another key has it read again."""
 
     name: str
     file: BinaryIO
@@ -45,12 +47,10 @@ class LogFile(NamedTuple):
 class PlannedPool:
     """A pool of the base with its conditions. key: stands for it in requests. Raises Mistake if it cannot be tested."""
 
-    def __init__(self, key: str, setup: ProxySetup, document: ScenarioDocument, inputs: Inputs, request: StressRequest) -> None:
-        self.key, self.document = key, document
-        self.name = name_pool(document.document(), 0)
-        self.inputs = {key: inputs[key] for key in document.recordings()}
-        self.base = BasePool(setup, document, next(iter(self.inputs.values()), None))
-        plan = plan_strategies(document, request, self.inputs, Limits(), compares=False)
+    def __init__(self, key: str, base: BasePool, inputs: Inputs, request: StressRequest) -> None:
+        self.key, self.base, self.document, self.inputs = key, base, base.document, inputs
+        self.name = write_name(base.setup.upstream)
+        plan = plan_strategies(self.document, request, self.inputs, Limits(), compares=False)
         self.details: Details = plan["details"]
         self.runs, self.requests = plan["runs"], plan["requests"]
         self.objective = Objective.model_validate(self.details["objective"])
@@ -79,6 +79,8 @@ class Baseline:
         self.version, self.request = version, request
         self.log_name = log.name if log else ""
         self.setup = version.read(request.upstream)
+        self._log = log
+        self._rehashed: dict[str, Mapping[str, logs.Recording]] = {}
         split = _read_log(log, self.setup, request) if log else None
         imported = combined(Options(), None, split, self.setup)
         self.document = imported.document if log else state_traffic(imported.document, request.traffic.model_dump(exclude_none=True))
@@ -91,21 +93,31 @@ class Baseline:
         request = self.request.as_stress()
         for index, (setup, pool) in enumerate(zip(setups, list_pools(self.document), strict=True)):
             document = read_pool(pool)
-            _check_log(document, self.inputs, setup.product)
+            inputs = {key: self.inputs[key] for key in document.recordings()}
+            _check_log(document, inputs, setup.product)
+            base = BasePool(setup, document, next(iter(inputs.values()), None), partial(self._hash_keys, setup.upstream))
             try:
                 own = narrow_tests(document, request) if setups[1:] else request
-                self.pools.append(PlannedPool(format_key(index), setup, document, self.inputs, own))
+                self.pools.append(PlannedPool(format_key(index), base, inputs, own))
             except Mistake as error:
                 self.refused[setup.upstream] = error
         if not self.pools:
             raise self.refused[setups[0].upstream]
 
+    def _hash_keys(self, pool: str, name: str) -> Column | None:
+        if self._log and name not in self._rehashed:
+            self._log.file.seek(0)
+            self._rehashed[name] = _read_log(self._log, self.setup, self.request, name).recordings
+        return self._rehashed[name][pool].hashed
 
-def _read_log(log: LogFile, setup: ProxySetup, request: EditRequest) -> logs.SplitLog:
+
+def _read_log(log: LogFile, setup: ProxySetup, request: EditRequest, hash_name: str | None = None) -> logs.SplitLog:
+    """hash_name: in place of each pool's own."""
     traffic = request.traffic
     if traffic.rate_per_s or traffic.service_ms:
         raise Mistake("traffic", _ONLY_WORKERS)
     currents = [replace(pool.current(), workers=traffic.workers) for pool in setup.list_pools()]
+    currents = [replace(current, hash=hash_name or current.hash) for current in currents]
     try:
         return logs.read_pools(log.file, log.name, currents, request.mapping)
     except Mistake as error:

@@ -50,6 +50,7 @@ def is_undone(change: Change, reverted: float) -> bool:
 
 def _is_clear(share: Share, before: Score, after: Score) -> bool:
     """Both versions had the same requests, so for the share of all of them the seeds must agree too."""
-    if share.kind == "failed_or_late" and share.route is None:
+    is_of_all = share.kind != "failed" and (share.before, share.after) == (before.share, after.share)
+    if is_of_all:
         return after.is_worse_than(before)
     return share.after > (1 + MARGIN) * share.before

@@ -32,6 +32,7 @@ class EditCell:
     """share, before: of the requests that failed or were late, with the edit and in the base. `before` is None if it is not known yet.
 
     change: empty unless it is clear. is_provisional: it rests on one seed, and has no `change` yet. cause, detail: as in a StressCell.
+    mark: what changed, if the two shares do not show it, such as "more errors". It stands in place of `before`.
     """
 
     state: State
@@ -41,6 +42,7 @@ class EditCell:
     is_provisional: bool = False
     cause: str = ""
     detail: str = ""
+    mark: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -54,9 +54,9 @@ class Suspects:
         if not self._matters(hunks):
             self.unsimulated += hunks
             return
-        parts = hunks if hunks[1:] else tuple(split_hunk(hunks[0]))
+        parts = hunks if hunks[1:] else self._split(hunks[0])
         if len(parts) < 2 or len(self._read) >= MAX_READINGS:
-            found.append(parts if len(parts) == 1 else hunks)
+            found.append(parts)
             return
         alone = []
         for half in _halve(parts):
@@ -67,6 +67,14 @@ class Suspects:
                 yield from self._bisect(half, found)
         else:
             yield from self._take_singly(parts, found)
+
+    def _split(self, hunk: Hunk) -> tuple[Hunk, ...]:
+        """Its lines, unless it is their order that matters."""
+        parts = tuple(split_hunk(hunk))
+        if parts == (hunk,):
+            return parts
+        whole, by_lines = self._revert((hunk,)), self._revert(parts)
+        return parts if parts and (whole and whole.signatures) == (by_lines and by_lines.signatures) else (hunk,)
 
     def _take_singly(self, parts: Sequence[Hunk], found: list[tuple[Hunk, ...]]) -> Iterator[None]:
         separable: list[Hunk] = []
@@ -89,16 +97,19 @@ class Suspects:
         return reverted is None or reverted.signatures != self._edited.signatures
 
     def _revert(self, hunks: tuple[Hunk, ...]) -> Variant | None:
-        """NGINX takes the name of an upstream that is gone for a host, so a server that neither version has makes it invalid too."""
         if hunks not in self._read:
             try:
                 variant = Variant(self._baseline, revert(self._edited.version, hunks))
             except Mistake:
                 self._read[hunks] = None
             else:
-                is_whole = variant.pools.keys() >= self._edited.pools.keys() and variant.list_addresses() <= self._addresses
-                self._read[hunks] = variant if is_whole else None
+                self._read[hunks] = variant if self._is_between(variant) else None
         return self._read[hunks]
+
+    def _is_between(self, variant: Variant) -> bool:
+        """Half an edit may lose a route or a pool, and NGINX takes the name of an upstream that is gone for a new server."""
+        keeps_requests = variant.pools.keys() >= self._edited.pools.keys() and variant.list_strayed() <= self._edited.list_strayed()
+        return keeps_requests and variant.list_addresses() <= self._addresses
 
 
 def _halve(hunks: tuple[Hunk, ...]) -> tuple[tuple[Hunk, ...], tuple[Hunk, ...]]:

@@ -74,6 +74,10 @@ class Variant:
         """Of each pool."""
         return {key: pool.signature for key, pool in self.pools.items()}
 
+    def list_strayed(self) -> set[str]:
+        """The requests that no longer go to their pool."""
+        return {name for pool in self.pools.values() for name in pool.edited.strayed}
+
     def list_addresses(self) -> set[str]:
         """Those of all simulated servers."""
         return {address for pool in self.pools.values() for address in pool.edited.setup.selection.addresses}

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
-from itertools import zip_longest
+from itertools import takewhile, zip_longest
 from typing import NamedTuple
 
 from simulator.importers.proxies.edits.versions import Version
@@ -95,12 +95,22 @@ def _list_lines(text: str, counts_indentation: bool) -> list[Line]:
 def _compare(path: str, old: Sequence[Line], new: Sequence[Line]) -> Iterator[Hunk]:
     if _join(old) == _join(new):
         return
+    # Most edits are in one place, and the matcher is quadratic in the lines that repeat.
+    head = _count_equal(old, new)
+    tail = _count_equal(old[head:][::-1], new[head:][::-1])
+    first = new[head - 1].number if head else 0
+    old, new = old[head : len(old) - tail], new[head : len(new) - tail]
     matcher = SequenceMatcher(None, [line.words for line in old], [line.words for line in new])
     for kind, old_start, old_end, new_start, new_end in matcher.get_opcodes():
         removed, added = tuple(old[old_start:old_end]), tuple(new[new_start:new_end])
         if kind != "equal" and _join(removed) != _join(added):
-            previous = new[new_start - 1].number if new_start else 0
+            previous = new[new_start - 1].number if new_start else first
             yield Hunk(path, added[0].number - 1 if added else previous, removed, added)
+
+
+def _count_equal(old: Sequence[Line], new: Sequence[Line]) -> int:
+    """From the start."""
+    return sum(1 for _pair in takewhile(lambda pair: pair[0].words == pair[1].words, zip(old, new, strict=False)))
 
 
 def _join(lines: Iterable[Line]) -> str:

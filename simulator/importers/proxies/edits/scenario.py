@@ -1,7 +1,8 @@
 """The scenario of an edited pool: its own balancer, with the requests and the machines of the base."""
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
 
@@ -11,11 +12,15 @@ from simulator.importers.proxies.edits.requests import BaseRequests
 from simulator.importers.proxies.scenario import lay_over, record_origin
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.document import ScenarioDocument, bare, parse
+from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import Config, ServerGroup
 
 _OF_TRAFFIC = ("example_traffic", "local_servers", "assumed_routes")
 """The findings of the base that hold for every edit."""
+
+HashKeys = Callable[[str], Column | None]
+"""For the name of a proxy's hash, its value for each of a pool's logged requests. None if the log does not have the key."""
 
 
 class EditedPool(NamedTuple):
@@ -35,10 +40,12 @@ class EditedPool(NamedTuple):
 class BasePool:
     """One pool of the base. document: its scenario. log: the recording that it replays, if any."""
 
-    def __init__(self, setup: ProxySetup, document: ScenarioDocument, log: Recording | None) -> None:
+    def __init__(self, setup: ProxySetup, document: ScenarioDocument, log: Recording | None, hash_keys: HashKeys) -> None:
         assert document.proxy and isinstance(document.options, Config), "it was imported from `setup`"
         self.setup, self.document = setup.follow_origin(document.proxy), document
         self._origin, self._config = document.proxy, document.options
+        self._hash, self._hash_keys = self.setup.derive().hash, hash_keys
+        self._rehashed: dict[tuple[str, str], Recording] = {}
         self._frame = {name: value for name, value in bare(document.document()).items() if name != "compare"}
         self._requests = BaseRequests(self.setup, self._origin, self._config, log)
 
@@ -48,17 +55,26 @@ class BasePool:
         Which responses are streamed is a fact that only the base's timeouts show, so a shorter timeout cuts the others off.
         """
         routed = self._requests.route(edited)
+        log = self._rehash(routed.log, edited.derive().hash) if routed.log else None
         machines, servers = self._arrange_machines(edited)
         old = self._config.model_copy(update={"classes": routed.classes, "servers": machines})
         findings = [found for found in self._origin.report if found.reason in _OF_TRAFFIC]
-        overlay = lay_over(edited, self.document, old, routed.groups, routed.log, findings)
+        overlay = lay_over(edited, self.document, old, routed.groups, log, findings)
         config = overlay.config.model_dump(mode="json")
         for part in (config["arrivals"], config["service"]):
-            if routed.log and "recording" in part:
-                part["recording"] = routed.log.key
+            if log and "recording" in part:
+                part["recording"] = log.key
         document = parse(self._frame | {"config": config, "proxy": record_origin(overlay, findings, self._origin.guesses)})
-        inputs = {routed.log.key: routed.log} if routed.log else {}
+        inputs = {log.key: log} if log else {}
         return EditedPool(document, overlay.setup, inputs, servers, routed.parents, routed.strayed)
+
+    def _rehash(self, log: Recording, name: str | None) -> Recording:
+        """A recording has only the hash that the base uses. With another, few clients or one hot URL may overload a server."""
+        if name is None or name == self._hash:
+            return log
+        if (log.key, name) not in self._rehashed:
+            self._rehashed = {(log.key, name): replace(log, hashed=self._hash_keys(name))}
+        return self._rehashed[log.key, name]
 
     def _arrange_machines(self, edited: ProxySetup) -> tuple[list[ServerGroup], dict[int, int]]:
         """A server keeps its speed and workers wherever it is listed. A new one is of the most common kind."""

@@ -70,7 +70,8 @@ def _blame_lines(comparison: Comparison, pair: Pair, change: Change) -> tuple[tu
     has_files = len(comparison.edited.version.texts) > 1
     blamed = [(list_places(each.suspect.hunks), each.reverted) for each in comparison.blame(pair, change)]
     if not blamed:
-        places = list_places(hunk for suspect in comparison.list_suspects(pair.pool) for hunk in suspect.hunks)
+        suspects = comparison.list_suspects(pair.pool) or comparison.suspects.simulated
+        places = list_places(hunk for suspect in suspects for hunk in suspect.hunks)
         return places, Phrase(_TOGETHER, lines=name_places(places, has_files))
     sentences = [
         Phrase(_REVERTED, lines=name_places(places, has_files), share=format_share(reverted, change.share.budget))

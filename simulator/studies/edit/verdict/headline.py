@@ -10,9 +10,11 @@ from simulator.scenarios.mistake import Phrase
 from simulator.studies.edit.model import EditCell, EditFinding, EditResult, EditRow
 from simulator.studies.stress.suite import NO_FAULT
 
-_BETTER = (N_("your edit improves {count} test"), N_("your edit improves {count} tests"))
-_WORSE = (N_("your edit makes {count} test worse"), N_("your edit makes {count} tests worse"))
-_BOTH = (N_("your edit improves {count} test and makes {worse} worse"), N_("your edit improves {count} tests and makes {worse} worse"))
+_TESTS = (N_("{count} test"), N_("{count} tests"))
+_CHECKS = (N_("{count} check"), N_("{count} checks"))
+_BETTER = N_("your edit improves {better}")
+_WORSE = N_("your edit makes {worse} worse")
+_BOTH = N_("your edit improves {better} and makes {worse} worse")
 _FINDING = N_("{title}: {text}")
 
 
@@ -45,17 +47,24 @@ def decide_verdict(result: EditResult, is_edited: bool, is_simulated: bool) -> V
 
 def _judge_changes(result: EditResult) -> Verdict:
     first = result.findings[0]
-    worse = sum(finding.change == "worse" for finding in result.findings)
-    better = len(result.findings) - worse
+    better, worse = (_count_changed(result, change) for change in ("better", "worse"))
     if not worse:
-        claim, severity = counted(better, _BETTER), Severity.OK
+        claim, severity = Phrase(_BETTER, better=better), Severity.OK
     else:
-        claim = counted(better, _BOTH, worse=number(worse)) if better else counted(worse, _WORSE)
+        claim = Phrase(_BOTH if better else _WORSE, better=better, worse=worse)
         severity = Severity.WARNING if better and first.test != NO_FAULT else Severity.FAILURE
     shown = next((finding for finding in result.findings if not finding.is_check), None)
     focus = (shown.pool, shown.test) if shown else _judge_configuration(result).focus
     caveat = result.unsimulated[0].text if result.unsimulated and not worse else ""
     return Verdict(claim, joined(_summarise(first), caveat), severity, focus)
+
+
+def _count_changed(result: EditResult, change: str) -> str:
+    """The cells of the table, so that a reader can count them too. Checks are named only if no test shows the change."""
+    findings = [finding for finding in result.findings if finding.change == change]
+    if tests := sum(not finding.is_check for finding in findings):
+        return counted(tests, _TESTS)
+    return counted(len(findings), _CHECKS) if findings else ""
 
 
 def _summarise(finding: EditFinding) -> str:

@@ -1,8 +1,10 @@
 """The table of a comparison: one row for each pool, with the base's value beside the edit's."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.redaction import write_name
 from simulator.reports.sentences import capitalised, counted
 from simulator.reports.units import UNKNOWN, number
 from simulator.scenarios.mistake import Phrase
@@ -58,7 +60,7 @@ def describe_row(comparison: Comparison, key: str, columns: Sequence[StressTest]
     source = comparison.baseline.log_name if pool.planned.inputs else Phrase(N_("example"))
     return EditRow(
         key,
-        pool.document.proxy.names.pool if pool.document.proxy and pool.document.proxy.names else key,
+        write_name(pool.edited.setup.upstream),
         Phrase(N_("{servers} · {rate}/s"), servers=servers, rate=rate),
         describe_slo(pool.planned.objective, pool.details["has_default_slo"]),
         Phrase(N_("Traffic: {source}, {rate} requests/s"), source=source, rate=rate),
@@ -77,7 +79,15 @@ def _describe_cell(comparison: Comparison, pair: Pair, grid: Grid, index: int, c
     if pair.edited.key not in outcomes:
         return EditCell(state, share, before, is_provisional=True)
     cause, change = explain_cell(grid, OWN_ROW, index), changes.get((pair.pool, pair.test["key"]))
-    return EditCell(state, share, before, change.direction if change else "", cause=capitalised(cause.title), detail=cause.detail)
+    cell = EditCell(state, share, before, cause=capitalised(cause.title), detail=cause.detail)
+    return replace(cell, change=change.direction, mark=_name_part(change)) if change else cell
+
+
+def _name_part(change: Change) -> str:
+    if change.share.route is not None:
+        return Phrase(N_("on one route"))
+    marks = {"failed": N_("more errors"), "unrepeatable": N_("for POSTs")}
+    return Phrase(marks[change.share.kind]) if change.share.kind in marks else ""
 
 
 def _describe_share(outcome: Outcome, budget: float) -> Value:
