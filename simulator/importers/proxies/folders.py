@@ -70,6 +70,13 @@ def unpack_uploads(uploads: Sequence[tuple[str, BinaryIO]]) -> tuple[dict[str, b
     return {MAIN: _join_top_files(IncludedFiles(UPLOAD, files)), **files}, UPLOAD
 
 
+def place_uploads(contents: Mapping[str, bytes]) -> dict[str, str]:
+    """The name of each of several uploads, by the path that `unpack_uploads` gives it."""
+    names = {_normalize(name): name for name in contents}
+    top = _find_top_folder({path: contents[name] for path, name in names.items()})
+    return {f"{UPLOAD}/{path.removeprefix(top)}": name for path, name in names.items() if path.startswith(top)}
+
+
 def _list_members(name: str, file: BinaryIO) -> Iterator[tuple[str, bytes]]:
     file.seek(0)
     if not archives.is_archive(file):

@@ -17,6 +17,12 @@ _LONGEST_CREDENTIAL = 2000
 _QUERY_VALUE = re.compile(r"(?<=[\w\]]=)\S+")
 
 
+class FileLabel(str):
+    """What may be stored of a file's path. Only this object knows `path`: JSON and the models of a scenario keep just the text."""
+
+    path: str
+
+
 def write_name(text: str, most: int = MAX_WORD) -> str:
     """A pool, server or route as its owner sees it: without `user:password@`, the values of a query, and control characters."""
     plain = _QUERY_VALUE.sub(OMITTED, _USER_INFO.sub("", text[: most + _LONGEST_CREDENTIAL]))
@@ -44,15 +50,20 @@ def identifier(name: str, addresses: Iterable[str] = ()) -> str:
     return name if _IDENTIFIER.fullmatch(name) and not _ENCODED_ADDRESS.search(name) and name.lower() not in hosts else NAME
 
 
-def file_label(path: str, position: int) -> str:
-    """The last two parts of an included file's path. Site files are often named after their domain, so such names become a number."""
-    parts = PurePosixPath(path)
+def file_label(path: str, position: int, ending: str = "") -> FileLabel:
+    """The last two parts of an included file's path. Site files are often named after their domain, so such names become a number.
+
+    ending: a pattern for the end of the path, which is left out.
+    """
+    parts = PurePosixPath(re.sub(f"(?i){ending}$", "", path))
     suffix = parts.suffix if parts.suffix in (".conf", ".cfg", ".yml", ".yaml", ".toml", ".json") else ""
     stem = parts.name.removesuffix(suffix)
     folder = parts.parent.name
     is_plain = identifier(stem.lstrip("0123456789-_")) != NAME and len(stem) <= 40 and not _ENCODED_ADDRESS.search(stem)
     name = stem if is_plain else f"<file {position}>"
-    return f"{folder}/{name}{suffix}" if identifier(folder.removesuffix(".d")) != NAME else name + suffix
+    label = FileLabel(f"{folder}/{name}{suffix}" if identifier(folder.removesuffix(".d")) != NAME else name + suffix)
+    label.path = path
+    return label
 
 
 def example_address(index: int) -> str:

@@ -75,7 +75,7 @@ class Imports:
         if path not in self._parsed:
             if len(self._parsed) == MAX_FILES:
                 raise too_large()
-            label = redaction.file_label(re.sub(r"\.caddy(?:file)?$", "", path, flags=re.I), len(self._parsed) + 2)
+            label = redaction.file_label(path, len(self._parsed) + 2, r"\.caddy(?:file)?")
             text = self._files.read(path, label)
             self._files.take(len(text))
             self._parsed[path] = parse(text, label, path)

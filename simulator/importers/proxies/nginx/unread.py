@@ -39,11 +39,16 @@ _REASONS = (
 )
 
 
+def is_read_elsewhere(key: str) -> bool:
+    """Whether a directive sets up the process, a pool, a variable or a limit, or leads to one."""
+    return bool(_READ_ELSEWHERE.fullmatch(key))
+
+
 def unread(node: Node) -> Finding | None:
     """The report's row for a directive that `vocabulary.ROUTE` does not have; None if it cannot affect the traffic."""
     key = vocabulary.key([node.name])
     is_limited = node.name == "listen" and any(word.lower().startswith("backlog=") for word in node.arguments)
-    if not is_limited and (_READ_ELSEWHERE.fullmatch(key) or _HARMLESS.fullmatch(key)):
+    if not is_limited and (is_read_elsewhere(key) or _HARMLESS.fullmatch(key)):
         return None
     reason = "minor" if is_limited else next((reason for pattern, reason in _REASONS if re.fullmatch(pattern, key)), "unknown")
     return finding(f"{redaction.keyword(node.name)} {OMITTED}", reason, node.label, node.line)
