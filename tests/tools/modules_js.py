@@ -8,7 +8,7 @@ from simulator.stage.browser_modules import DYNAMIC_IMPORT, IMPORT, without_comm
 
 SCREENS = (
     "stage", "spacetime", "inspector", "history", "experiment", "hunt", "setup", "authoring", "results", "gallery", "my_work", "home", "player", "recordings", "story",
-    "challenge", "course", "lesson", "sharing", "live", "engine", "site", "programs", "stress", "fix")
+    "challenge", "course", "lesson", "sharing", "live", "engine", "site", "programs", "stress", "fix", "editor")
 FLOORS = {name: number for number, floor in enumerate((
     ("lib",), ("trace",), ("marks",), ("layouts",), ("pictures",), ("controls",), SCREENS, ("systems",), ("main.js",),
 )) for name in floor}

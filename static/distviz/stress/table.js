@@ -183,6 +183,7 @@ function useVisibleSelection(table, selected) {
 /**
  * corner: what the rows are. outlined: rows to mark as a whole.
  * renderTitle(row, tabindex): its heading. In a long table, Tab stops only in the current row.
+ * CellView: a component that renders a `CellButton`.
  */
 export function Table({
   tests,
@@ -196,6 +197,8 @@ export function Table({
   outlined = [],
   select,
   reveal,
+  CellView = Cell,
+  hasPasses = true,
 }) {
   const table = useRef(null);
   useKeptFocus(table);
@@ -214,7 +217,7 @@ export function Table({
     select(rows[y], tests[x]);
   };
   const renderCell = (row, y, column, x) => html`<td key=${column.key}>
-    <${Cell}
+    <${CellView}
       cell=${row.cells[x]}
       measure=${measure}
       isMainMeasure=${isMainMeasure}
@@ -239,7 +242,7 @@ export function Table({
                 ${title} <small>${keepUnits(detail)}</small>
               </th>`,
           )}
-          <th scope="col">${t("Passes")}</th>
+          ${hasPasses && html`<th scope="col">${t("Passes")}</th>`}
         </tr>
       </thead>
       <tbody>
@@ -250,7 +253,7 @@ export function Table({
           >
             <th scope="row">${renderTitle(row, isLong && row !== tabStop.row ? -1 : 0)}</th>
             ${tests.map((column, x) => renderCell(row, y, column, x))}
-            <td class="stress-passes">${emphasizePassed(row)}</td>
+            ${hasPasses && html`<td class="stress-passes">${emphasizePassed(row)}</td>`}
           </tr>`,
         )}
       </tbody>
@@ -275,6 +278,13 @@ function Cell({ cell, measure, isMainMeasure, ...attributes }) {
   const { state, is_worse, values } = cell;
   // in another measure it may well be better
   const mark = is_worse && !isMainMeasure ? "" : cell.mark;
+  return html`<${CellButton} state=${state} text=${values[measure.key]?.text} ...${attributes}>
+    ${mark && html` <small>${is_worse && html`<span aria-hidden="true">▲ </span>`}${mark}</small>`}
+  </${CellButton}>`;
+}
+
+/** children: what stands below the value. */
+export function CellButton({ state, text = "", children, ...attributes }) {
   const said =
     {
       pass: t("test passed"),
@@ -285,13 +295,9 @@ function Cell({ cell, measure, isMainMeasure, ...attributes }) {
   return html`<button type="button" class=${`stress-cell is-${state}`} ...${attributes}>
     <span>
       ${SIGNS[state] && html`<span aria-hidden="true">${SIGNS[state]}</span>`}
-      ${
-        state === "none"
-          ? html`<span aria-hidden="true">–</span>`
-          : keepUnits(values[measure.key]?.text ?? "")
-      }
+      ${state === "none" ? html`<span aria-hidden="true">–</span>` : keepUnits(text)}
     </span>
-    ${mark && html` <small>${is_worse && html`<span aria-hidden="true">▲ </span>`}${mark}</small>`}
+    ${children}
     <span class="visually-hidden"> (${said})</span>
   </button>`;
 }

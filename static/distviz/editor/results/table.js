@@ -1,0 +1,57 @@
+// The table of an edit: a row for each pool, with the original's value in each cell that changed.
+
+import { html } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { CellButton, Table } from "../../stress/table.js";
+import { keepUnits } from "../../stress/text.js";
+
+export function TableCard({ result, selected, onSelect }) {
+  const isProvisional = result.rows.some((row) => row.cells.some((cell) => cell.is_provisional));
+  const basis = result.changed.length > 0 ? t("Against your original") : t("Your original");
+  return html`<section
+    class="stress-card stress-results edit-table is-running"
+    aria-labelledby="edit-measure"
+  >
+    <header>
+      <h2 id="edit-measure">${t("Requests that failed or were late")}</h2>
+      <p title=${result.basis}>${isProvisional ? t("Provisional: more runs follow") : basis}</p>
+    </header>
+    <${Table}
+      tests=${result.tests}
+      rows=${result.rows}
+      selected=${selected}
+      select=${(row, column) => onSelect([row.key, column.key])}
+      reveal=${() => {}}
+      renderTitle=${renderTitle}
+      CellView=${Cell}
+      hasPasses=${false}
+      corner=${t("Pool")}
+      labelledBy="edit-measure"
+    />
+  </section>`;
+}
+
+function renderTitle({ title, note }) {
+  return html`<span title=${title}>${title}</span> <small>${note}</small>`;
+}
+
+function Cell({ cell, ...attributes }) {
+  return html`<${CellButton}
+    state=${cell.state}
+    text=${cell.share?.text}
+    data-change=${cell.change || undefined}
+    data-provisional=${cell.is_provisional || undefined}
+    ...${attributes}
+  >
+    ${cell.is_provisional && html` <small>${t("first run")}</small>`}
+    ${cell.change && html` <${Before} ...${cell} />`}
+  </${CellButton}>`;
+}
+
+function Before({ change, before, mark }) {
+  return html`<small>
+    ${change === "worse" && html`<span aria-hidden="true">▲ </span>`}
+    ${mark || t("was {share}", { share: keepUnits(before.text) })}
+    <span class="visually-hidden"> (${change === "worse" ? t("worse") : t("better")})</span>
+  </small>`;
+}

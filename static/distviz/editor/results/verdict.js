@@ -1,0 +1,84 @@
+// The card above the table: the verdict on the edit, and the search for a fix.
+
+import { html } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { keepUnits } from "../../stress/text.js";
+import { Findings, Folds, LineLinks } from "./findings.js";
+import { useLatest } from "./latest.js";
+
+const LONG_HEADLINE = 52;
+
+/** Until the checks have run, a verdict can still turn. The previous one stays meanwhile, dimmed. */
+export function Verdict({ result, isStale, fix, onSelect, onShowLine }) {
+  const isFinal = ["lines", "done"].includes(result?.stage);
+  const shown = useLatest(isFinal && result);
+  const complete = useLatest(result?.stage === "done" && result);
+  const severity = isFinal ? shown.severity : "undecided";
+  return html`<section
+    class=${`stress-card stress-verdict edit-verdict is-${severity} ${isFinal ? "" : "is-outdated"}`}
+    aria-label=${t("Verdict")}
+  >
+    <div class="edit-verdict-top">
+      <div class="stress-verdict-text">
+        ${
+          shown
+            ? html`<${Claim} result=${shown} onShowLine=${onShowLine} />`
+            : !isStale && html`<h2>${t("Running the stress test…")}</h2>`
+        }
+      </div>
+      <${FixButton} fix=${fix} isOffered=${shown && hasFailure(shown)} isReady=${isFinal && !isStale} />
+    </div>
+    <${FixStatus} ...${fix} />
+    ${shown && html`<${Findings} result=${shown} ...${{ onSelect, onShowLine }} />`}
+    <${Folds} result=${shown} status=${describeStatus(result, isStale)} ...${{ onSelect, onShowLine }} />
+    <p class="visually-hidden" role="status">${complete?.headline}</p>
+  </section>`;
+}
+
+/** The detail is about the first finding. */
+function Claim({ result: { headline, detail, findings }, onShowLine }) {
+  return html`
+    <h2 class=${headline.length > LONG_HEADLINE ? "long" : ""}>${keepUnits(headline)}</h2>
+    <p>${keepUnits(detail)} <${LineLinks} lines=${findings[0]?.lines} onShowLine=${onShowLine} /></p>
+  `;
+}
+
+function hasFailure({ rows }) {
+  return rows.some(({ cells }) => cells.some(({ state }) => state === "fail" || state === "near"));
+}
+
+function describeStatus(result, isStale) {
+  if (isStale) return t("Not updated: the text has an error");
+  if (result?.stage === "done") return "";
+  if (result?.stage === "lines") return t("Finding the responsible lines…");
+  return result?.stage === "checks" ? t("Checking ordinary traffic…") : t("Simulating…");
+}
+
+/** One element for both jobs, so that it keeps the keyboard focus. */
+function FixButton({ fix, isOffered, isReady }) {
+  if (!fix || !(isOffered || fix.isRunning)) return null;
+  const start = () => isReady && fix.start();
+  return html`<button
+    type="button"
+    class=${`button ${fix.isRunning ? "" : "primary"}`}
+    aria-disabled=${!isReady && !fix.isRunning}
+    onClick=${fix.isRunning ? () => fix.cancel() : start}
+  >
+    ${fix.isRunning ? t("Cancel") : t("Find a fix")}
+  </button>`;
+}
+
+function FixStatus({ isRunning, progress, outcome }) {
+  if (isRunning) {
+    const share = progress?.total ? { max: progress.total, value: progress.done } : {};
+    return html`<label class="edit-fix">
+      ${t("Searching for a fix…")}
+      <progress class="progress" ...${share}></progress>
+    </label>`;
+  }
+  if (!outcome) return null;
+  return html`<p class="edit-fix-outcome">
+    <b>${keepUnits(outcome.headline)}</b>
+    ${keepUnits(outcome.detail ?? "")}
+  </p>`;
+}
