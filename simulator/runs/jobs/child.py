@@ -68,6 +68,14 @@ def request(message: object) -> object:
     return _parent[0].recv()
 
 
+def wait_for_input() -> object:
+    """The parent's reply to an empty request. The wait does not count against the time limit."""
+    left_s, _interval = signal.setitimer(signal.ITIMER_REAL, 0)
+    reply = request(None)
+    _alarm(left_s)
+    return reply
+
+
 def serve(channel: int, lifeline: int) -> NoReturn:
     """Run the jobs that arrive on the socket `channel`, until it has been idle for IDLE_S or the pipe `lifeline` is closed."""
     code = 1

@@ -32,8 +32,11 @@ class Claim:
 class ProcessPool:
     """A thread-safe pool. The waiting client that holds the fewest processes goes first, and ties go to the earliest arrival."""
 
-    def __init__(self, count: int = POOL_SIZE, start: Callable[[], JobProcess] = lambda: JobProcess(niceness=NICENESS)) -> None:
-        self._count, self._start = count, start
+    def __init__(
+        self, count: int = POOL_SIZE, start: Callable[[], JobProcess] = lambda: JobProcess(niceness=NICENESS), per_client: int | None = None
+    ) -> None:
+        """per_client: the most processes that one client holds; by default all but one."""
+        self._count, self._start, self._per_client = count, start, per_client or count
         self._changed = Condition()
         self._holding: list[Claim] = []
         self._waiting: list[Claim] = []
@@ -83,7 +86,8 @@ class ProcessPool:
 
     def _next(self) -> Claim | None:
         free = self._count - len(self._holding)
-        allowed = [claim for claim in self._waiting if free > 1 or (free == 1 and self._may_take_last(claim))]
+        waiting = [claim for claim in self._waiting if self._held_by(claim) < self._per_client]
+        allowed = [claim for claim in waiting if free > 1 or (free == 1 and self._may_take_last(claim))]
         return min(allowed, key=self._held_by, default=None)
 
     def _may_take_last(self, claim: Claim) -> bool:

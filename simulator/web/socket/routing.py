@@ -1,4 +1,4 @@
-"""The socket's address, behind the same doors as the pages: host, origin, session."""
+"""The sockets' addresses, behind the same doors as the pages: host, origin, session."""
 
 from urllib.parse import urlsplit
 
@@ -9,23 +9,23 @@ from django.http.request import split_domain_port, validate_host
 from django.utils.http import is_same_domain
 
 from simulator.web.socket.consumer import socket
+from simulator.web.socket.editor import editor_socket
 
 
 class SameOrigin:
-    """ASGI middleware: only a page of our own origin may open the socket, and only at its address.
+    """ASGI middleware: only a page of our own origin may open a socket, and only at its address.
 
     Channels' validator compares host names alone, so a page on another port of the same machine
     would pass with this site's cookies.
     """
 
-    def __init__(self, application, path: str):
-        self.application = application
-        self.path = path
+    def __init__(self, applications: dict):
+        self.applications = applications
 
     async def __call__(self, scope, receive, send):
-        if scope["path"] == self.path and welcome(dict(scope["headers"])):
+        if scope["path"] in self.applications and welcome(dict(scope["headers"])):
             # The session is only read: its middleware need not look at every message that is sent.
-            return await self.application({**scope, "wire": send}, receive, send)
+            return await self.applications[scope["path"]]({**scope, "wire": send}, receive, send)
         return await WebsocketDenier()(scope, receive, send)
 
 
@@ -48,4 +48,4 @@ def _covers(trusted, origin) -> bool:
     return trusted.scheme == origin.scheme and is_same_domain(origin.netloc, trusted.netloc.removeprefix("*"))
 
 
-websocket = SameOrigin(AuthMiddlewareStack(socket), "/ws/")
+websocket = SameOrigin({"/ws/": AuthMiddlewareStack(socket), "/ws/editor/": AuthMiddlewareStack(editor_socket)})

@@ -34,8 +34,13 @@ export class Socket {
 
   /** Send one JSON message; false where there is no connection (say it again at onOpen). */
   send(message) {
+    return this.sendFrame(JSON.stringify(message));
+  }
+
+  /** The same for a string or bytes as they are. */
+  sendFrame(data) {
     if (!this.ready || this.socket.readyState !== WebSocket.OPEN) return false;
-    this.socket.send(JSON.stringify(message));
+    this.socket.send(data);
     return true;
   }
 

@@ -1,52 +1,88 @@
 """Opens a base, and compares each edit with it."""
 
-from base64 import b64decode
-from collections.abc import Iterator
-from io import BytesIO
-from typing import cast
+from collections.abc import Sequence
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.edits.versions import Version
-from simulator.scenarios.mistake import Mistake
-from simulator.studies.edit.baseline import Baseline, LogFile
+from simulator.scenarios.local_limits import check_loads
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.studies.edit.baseline import Baseline
+from simulator.studies.edit.cells import Cell
 from simulator.studies.edit.comparison import Comparison
-from simulator.studies.edit.editor.session import Body, Replies, Session
-from simulator.studies.edit.request import read_request
+from simulator.studies.edit.editor.bodies import read_conditions, read_log, read_version
+from simulator.studies.edit.editor.session import Allowance, Body, Replies, Session
+from simulator.studies.edit.opening import list_loads
 from simulator.studies.edit.variants import Variant
 from simulator.studies.edit.verdict.result import describe_comparison
+
+_TOO_MANY_RUNS = N_("The table needs {count:,} runs, but your limit is {most:,}. Test fewer pools.")
+_TOO_MANY_REQUESTS = N_("The table needs about {count:,} requests, but your limit is {most:,}. Use less load, or test fewer pools.")
+
+_WARM_UP = {
+    "files": {"nginx.conf": "upstream a { server a:1; server b:1; } server { location / { proxy_pass http://a; } }"},
+    "conditions": {"seeds": 2, "fault_s": 1},
+}
 
 
 def open_base(session: Session, body: Body) -> Replies:
     """body: {"files": {path: text}, "log": {"name", "content": base64} or null, "conditions": an EditRequest}."""
-    log = cast(dict[str, str] | None, body.get("log"))
-    file = LogFile(log["name"], BytesIO(b64decode(log["content"]))) if log else None
     session.baseline = session.base = session.comparison = None
-    baseline = Baseline(read_version(body), file, read_request(cast(Body, body.get("conditions", {}))))
+    baseline = Baseline(read_version(body), read_log(body, session.allowance.log_bytes), read_conditions(body))
+    _check_cost(baseline, session.allowance)
     session.baseline, session.base = baseline, Variant(baseline, baseline.version)
     yield {"product": baseline.setup.product}
 
 
 def compare_edit(session: Session, body: Body) -> Replies:
-    """body: {"files": {path: text}}. Replies with {"result"} after each stage."""
+    """body: {"files": {path: text}}. Replies with {"result"} after each stage, and within one as its rows fill in."""
     if session.baseline is None:
         raise Mistake("", N_("Open a configuration first."), status=409)
     session.drop_old_cells()
     comparison = session.comparison = Comparison(session.baseline, read_version(body), session.outcomes, session.base)
     yield from _report_stages(session, comparison)
-    yield {"result": describe_comparison(comparison).document()}
+    yield _report(comparison)
 
 
-def read_version(body: Body) -> Version:
-    """The files of a request."""
-    return Version(cast(dict[str, str], body["files"]))
+def warm_up(session: Session, _body: Body) -> Replies:
+    """Load the code and the kernel that a first table needs, by computing a tiny one. It has no replies."""
+    scratch = Session(session.beat)
+    for kind in ("open", "edit"):
+        for _reply in scratch.answer(kind, _WARM_UP):
+            yield None
 
 
-def _report_stages(session: Session, comparison: Comparison) -> Iterator[dict[str, object] | None]:
+def _check_cost(baseline: Baseline, allowance: Allowance) -> None:
+    """An edit cannot change the traffic, so this holds for all of them."""
+    runs, requests = sum(pool.runs for pool in baseline.pools), round(sum(pool.requests for pool in baseline.pools))
+    if runs > allowance.runs:
+        raise Mistake("upstream", Phrase(_TOO_MANY_RUNS, count=runs, most=allowance.runs), status=413)
+    if requests > allowance.requests:
+        raise Mistake("load", Phrase(_TOO_MANY_REQUESTS, count=requests, most=allowance.requests), status=413)
+    check_loads(list_loads(baseline), baseline.inputs)
+
+
+def _report_stages(session: Session, comparison: Comparison) -> Replies:
     """A result is sent only when there is something to wait for."""
     reported = "preview"
     for cells in comparison.list_stages(has_preview=True):
         if comparison.stage != reported and (cells or comparison.stage == "lines"):
             reported = comparison.stage
-            yield {"result": describe_comparison(comparison).document()}
+            yield _report(comparison)
         yield None
-        yield from session.compute(cells)
+        if comparison.stage in ("preview", "table"):
+            yield from _fill_rows(session, comparison, cells)
+        else:
+            yield from session.compute(cells)
+
+
+def _fill_rows(session: Session, comparison: Comparison, cells: Sequence[Cell]) -> Replies:
+    """A result describes all rows, so the portions double: with many pools, one for each row would cost more than the runs."""
+    done, portion = 0, len(cells[0].details["tests"]) if cells else 0
+    while done < len(cells):
+        if done:
+            yield _report(comparison)
+        yield from session.compute(cells[done : done + portion])
+        done = portion = done + portion
+
+
+def _report(comparison: Comparison) -> Body:
+    return {"result": describe_comparison(comparison).document()}

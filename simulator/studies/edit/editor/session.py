@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from pkgutil import resolve_name
-from typing import cast
+from typing import NamedTuple, cast
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake
@@ -17,6 +17,7 @@ Replies = Iterator[Mapping[str, object] | None]
 """JSON for the page, in the active language. None marks a moment at which the caller may drop the work or turn to another request."""
 
 HANDLERS = {
+    "warm": "comparing:warm_up",
     "open": "comparing:open_base",
     "edit": "comparing:compare_edit",
 }
@@ -25,11 +26,20 @@ KEPT_CELLS = 2000
 """Enough to undo many edits without a run."""
 
 
+class Allowance(NamedTuple):
+    """The largest log, and the most work for the table of one version. The defaults are those of a browser."""
+
+    log_bytes: int = 64 << 20
+    runs: int = 100_000
+    requests: int = 100_000_000
+
+
 class Session:
     """beat: is called often during a run, and may raise to cancel it."""
 
-    def __init__(self, beat: Beat = lambda: None) -> None:
+    def __init__(self, beat: Beat = lambda: None, allowance: Allowance | None = None) -> None:
         self.beat = beat
+        self.allowance = allowance or Allowance()
         self.baseline: Baseline | None = None
         self.base: Variant | None = None
         self.comparison: Comparison | None = None
