@@ -70,7 +70,10 @@ def create_comparison(call: Call) -> RunOrComparison:
     """The same with two to four lanes."""
     wanted = call.read(NewComparison)
     link = _link_scenario(call, wanted)
-    lanes = [(lane.title, with_config(link.document(), lane.config, f"lanes.{number}.config")) for number, lane in enumerate(wanted.lanes)]
+    lanes = [
+        (lane.title, with_config(link.document(), lane.config, f"lanes.{number}.config", lane.model_dump()["actions"]))
+        for number, lane in enumerate(wanted.lanes)
+    ]
     return shown(call.laboratory, link.with_lanes(lanes).encoded())
 
 

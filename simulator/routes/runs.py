@@ -89,6 +89,7 @@ class Lane(Request):
 
     title: Text = Field(min_length=1, max_length=100)
     config: JsonObject = Field(default_factory=dict)
+    actions: Omittable[list[JournalAction]] = Field(None, description=N_("Actions that replace those of the scenario in this lane."))
 
 
 class NewComparison(FromScenario):

@@ -232,9 +232,11 @@ def without_pools(raw: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in raw.items() if name != "pools"}
 
 
-def with_config(document: ScenarioDocument, overrides: dict, prefix: str = "config") -> ScenarioDocument:
-    """`document` with `overrides` laid over its Config: a lane of a Comparison. Mistake below `prefix`."""
+def with_config(document: ScenarioDocument, overrides: dict, prefix: str = "config", actions: list[dict] | None = None) -> ScenarioDocument:
+    """`document` with `overrides` laid over its Config: a lane of a Comparison. Mistake below `prefix`. actions: replace its own."""
     raw = bare(document.first_pool().document()) | {"config": merged(document.config, overrides)}
+    if actions is not None:
+        raw["actions"] = actions
     try:
         return parse(raw)
     except Mistake as mistake:

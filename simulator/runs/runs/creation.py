@@ -110,13 +110,14 @@ def cancel(run: Run, who: Who) -> None:
 
 def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Scenario | None = None,
                       seed: int | None = None, visibility: str = Visibility.PRIVATE) -> Comparison:
-    """A Run for each of `lanes` ({"title", "config": what differs}), on the same seed, arrivals and demands."""
+    """A Run for each of `lanes` ({"title", "config": what differs, optionally "actions"}), on the same seed, arrivals and demands."""
     needs_create(who)
     whole = parse(without_pools(document))
     refuse_program(whole)
     if not 2 <= len(lanes) <= MAX_LANES:
         raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=MAX_LANES))
-    setups = ((lane["title"], with_config(whole, lane["config"], f"lanes.{number}.config")) for number, lane in enumerate(lanes))
+    setups = ((lane["title"], with_config(whole, lane["config"], f"lanes.{number}.config", lane.get("actions")))
+              for number, lane in enumerate(lanes))
     return compare_setups(whole, setups, who, scenario, seed, visibility)
 
 
