@@ -20,6 +20,8 @@ HANDLERS = {
     "warm": "comparing:warm_up",
     "open": "comparing:open_base",
     "edit": "comparing:compare_edit",
+    "strategies": "bridge.strategies:prepare_strategies",
+    "lanes": "bridge.lanes:prepare_lanes",
 }
 """By the kind of request: a function of this package that takes the session and the body, and returns Replies."""
 KEPT_CELLS = 2000
