@@ -97,7 +97,7 @@ USE_TZ = True
 # Their address changes when one of them does: a browser may keep them, or every page would ask for 90 modules anew.
 STATIC_URL = "/static/" if DEPLOYED else f"/static/{environment.fingerprint(places.SITE / 'static')}/"
 STATIC_ROOT = VAR / "staticfiles"
-STATICFILES_DIRS = [places.SITE / "static"]
+STATICFILES_DIRS = [places.SITE / "static", ("distviz/editor/samples/nginx", places.PACKAGE.parent / "simulator" / "terminal" / "example")]
 STORAGES = {
     "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
     "staticfiles": {"BACKEND": "distviz.static.HashedStorage" if DEPLOYED

@@ -94,7 +94,7 @@ Shapes (texts already in the page's language):
 """
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -140,6 +140,13 @@ IN_PLACE = "Distviz-In-Place"
 def gallery(request: HttpRequest):
     """The home page: a comparison that plays, and every scenario."""
     return render(request, "gallery.html", {"home": home.page_data(remembered(request)), "page_data": data_of(request)})
+
+
+@page("GET")
+def editor(request: HttpRequest) -> HttpResponse:
+    """The page "Test a config". The files are in the browser."""
+    remembered(request)
+    return render(request, "editor.html")
 
 
 @page("GET", "POST")

@@ -43,6 +43,7 @@ urlpatterns = [
     path("learn/<slug:key>/", course_pages.concept, name="learn-concept"),
     path("learn/<slug:key>/start/", course_pages.start, name="learn-start"),
     path("learn/<slug:key>/trace/<int:lane>/", course_pages.trace, name="learn-trace"),
+    path("test/", pages.editor, name="editor"),
     path("draw/", workbench_pages.draw, name="draw"),
     path("runs/", my_work, name="runs"),
     path("runs/rows/<uuid:key>/", WorkRow.as_view(), name="work-row"),

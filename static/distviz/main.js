@@ -20,6 +20,7 @@ const PAGES = {
   course: () => import("./course/overview.js"),
   course_lesson: () => import("./course/lesson/page.js"),
   course_list: () => import("./course/filter.js"),
+  editor: () => import("./editor/page.js"),
   exercise: () => import("./course/exercise.js"),
   experiment: () => import("./experiment/experiment.js"),
   experiment_new: () => import("./experiment/new_experiment.js"),

@@ -56,6 +56,7 @@ SHOWN = {
     "course/lesson/page.js": {"course", "lib", "vendor"},
     "course/overview.js": {"course", "lib"},
     "course/site_stage.js": {"course", "lib", "sharing", "trace", "vendor"},
+    "editor/page.js": {"controls", "editor", "lib", "marks", "player", "recordings", "setup", "stress", "trace", "vendor"},
     "gallery/gallery.js": CARDS,
     "home/choose.js": {"home", "lib"},
     "home/home.js": {"home", "lib", "marks", "player", "stress", "trace", "vendor"},

@@ -28,6 +28,7 @@ const SHAPES = {
   save: html`<path d="M10 3v9.5M6.5 9l3.5 3.5L13.5 9M4 16.5h12" />`,
   target: html`<circle cx="10" cy="10" r="6.4" /><circle cx="10" cy="10" r="2" fill="currentColor" stroke="none" /><path d="M10 1.6v3.6M10 14.8v3.6M1.6 10h3.6M14.8 10h3.6" />`,
   grid: html`<path d="M3.5 3.5h13v13h-13zM3.5 7.8h13M3.5 12.2h13M7.8 3.5v13M12.2 3.5v13" />`,
+  pencil: html`<path d="M3.5 16.5l1-4 9-9 3 3-9 9zM11.5 5.5l3 3" />`,
   check: html`<path d="M4 10.5l4 4 8-9" />`,
 };
 

@@ -1,6 +1,7 @@
 // CodeMirror for Python. Its colours are in style/program_editor.css.
 
 import * as cm from "../../vendor/codemirror.js";
+import { listBasics } from "../controls/code_basics.js";
 import { t } from "../lib/text.js";
 import { MAX_SOURCE } from "./code_link.js";
 
@@ -28,28 +29,15 @@ export class CodeEditor {
         cm.indentUnit.of("    "),
         cm.indentOnInput(),
         cm.syntaxHighlighting(HIGHLIGHTS),
-        cm.lineNumbers(),
         cm.history(),
-        cm.highlightActiveLineGutter(),
-        cm.highlightSpecialChars(),
         cm.bracketMatching(),
         cm.closeBrackets(),
         cm.autocompletion({ activateOnTyping: false, icons: false }),
-        cm.keymap.of([
+        listBasics([
           { key: "Mod-Enter", run: () => (onRun(), true) },
-          { key: "Escape", run: (view) => view.setTabFocusMode(true) },
           ...cm.closeBracketsKeymap,
-          ...cm.defaultKeymap,
           ...cm.historyKeymap,
-          cm.indentWithTab,
         ]),
-        // Whoever only tabs through the page must neither get stuck nor change the code.
-        cm.EditorView.domEventObservers({
-          blur: (_event, view) => view.setTabFocusMode(true),
-          pointerdown: (_event, view) => view.setTabFocusMode(false),
-          keydown: ({ key }, view) =>
-            ["Tab", "Shift", "Escape"].includes(key) || view.setTabFocusMode(false),
-        }),
         cm.EditorView.contentAttributes.of({
           "aria-label": t("Python code"),
           "aria-describedby": "editor-keys",

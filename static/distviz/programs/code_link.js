@@ -3,13 +3,13 @@
 // A PROGRAM is {source, test: the index of one of the exercise's tests, seed: null for a random
 // one, flags: more of them}.
 
+import { packJson, unpackJson } from "../lib/packed_json.js";
 import { t } from "../lib/text.js";
 
 export const MAX_SOURCE = 100_000;
 export const MAX_FLAGS = 200;
 const MAX_LINK = 50_000;
 const MAX_JSON_BYTES = 4 * MAX_SOURCE;
-const CHUNK_BYTES = 256; // inflates to 264 kB at most
 const FORMAT = "distviz-code/1";
 
 /** The PROGRAM in `value`, or null if it is none. */
@@ -27,12 +27,8 @@ export function asProgram(value) {
 
 /** The URL of `page` with the program. Rejects with a sentence if it is too long. */
 export async function linkTo(page, program) {
-  const json = new Blob([JSON.stringify({ format: FORMAT, ...asProgram(program) })]);
-  const bytes = new Uint8Array(
-    await new Response(json.stream().pipeThrough(new CompressionStream("deflate"))).arrayBuffer(),
-  );
-  const text = base64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-  if (text.length > MAX_LINK || json.size > MAX_JSON_BYTES)
+  const text = await packJson({ format: FORMAT, ...asProgram(program) }, MAX_JSON_BYTES);
+  if (text === null || text.length > MAX_LINK)
     throw new Error(t("This program is too long for a link. Download it instead."));
   return new URL(`${page}#code=${text}`, location.href).href;
 }
@@ -60,29 +56,7 @@ export function followLinks(show) {
   return read();
 }
 
-export function base64(bytes) {
-  let text = "";
-  for (let start = 0; start < bytes.length; start += 8192)
-    text += String.fromCharCode(...bytes.subarray(start, start + 8192));
-  return btoa(text);
-}
-
 async function decoded(text) {
-  const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (character) =>
-    character.charCodeAt(0),
-  );
-  let [offset, size] = [0, 0];
-  const pull = (input) =>
-    offset < bytes.length
-      ? input.enqueue(bytes.slice(offset, (offset += CHUNK_BYTES)))
-      : input.close();
-  const transform = (chunk, output) =>
-    (size += chunk.length) > MAX_JSON_BYTES
-      ? output.error(new RangeError())
-      : output.enqueue(chunk);
-  const inflated = new ReadableStream({ pull })
-    .pipeThrough(new DecompressionStream("deflate"))
-    .pipeThrough(new TransformStream({ transform }));
-  const value = await new Response(inflated).json();
+  const value = await unpackJson(text, MAX_JSON_BYTES);
   return value.format === FORMAT ? asProgram(value) : null;
 }

@@ -5,9 +5,9 @@
 import { Engine } from "../engine/client.js";
 import { signal } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
+import { base64 } from "../lib/packed_json.js";
 import { t } from "../lib/text.js";
 import { useEngine } from "../site/backend.js";
-import { base64 } from "./code_link.js";
 import { keepRecording } from "./recordings.js";
 import { EXCEEDED, LIMITS, spawnSandboxed } from "./sandbox.js";
 

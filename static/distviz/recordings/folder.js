@@ -5,7 +5,7 @@ const BLOCK_BYTES = 512;
 const NAMES_LISTED = 3;
 const LOG_NAME = /\.(log|csv|tsv|jsonl|ndjson)([.-]\d+)?(\.gz)?$|_log$/i;
 /** No part of a configuration: hidden files, keys and certificates. They stay in the browser. */
-const LEFT_OUT = /(^|\/)(\.|node_modules(\/|$))|\.(key|pem|crt|p12|pfx)$/i;
+export const LEFT_OUT = /(^|\/)(\.|node_modules(\/|$))|\.(key|pem|crt|p12|pfx)$/i;
 
 /** The files of an input, as [{path, file}]. */
 export function listChosen(files) {

@@ -7,8 +7,6 @@ import { t } from "../lib/text.js";
 import { AllPoolsLink } from "./pools.js";
 import { addView } from "./view.js";
 
-const PENCIL = html`<path d="M3.5 16.5l1-4 9-9 3 3-9 9zM11.5 5.5l3 3" />`;
-
 /**
  * result: a StressResult or FixResult. open(name): shows a dialog. preload(): loads the dialogs.
  * tabs: see `Tabs`; false for none. from: see view.js. document: the scenario.
@@ -34,7 +32,7 @@ export function Head({ result, open, preload, requests, tabs, from, document, ha
         onClick=${() => open("slo")}
       >
         ${result.slo.text}
-        ${icon("pencil", PENCIL)}
+        ${icon("pencil")}
       </button>`
     }
     ${

@@ -127,7 +127,7 @@ function TrafficField({ input, typed, isMissing, change }) {
 }
 
 /** By the key of an input. The ranges are those of simulator/scenarios/traffic_facts.py. */
-function describeTraffic() {
+export function describeTraffic() {
   return {
     rate_per_s: { label: t("Requests per second"), minimum: 0.01, maximum: 1e6 },
     service_ms: { label: t("Mean service time (ms)"), minimum: 0.01, maximum: 6e5 },

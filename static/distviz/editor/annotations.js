@@ -1,0 +1,74 @@
+// What the text editor shows about lines. A layer is a list of {line, className, block}, where
+// `block` is Preact content to show below the line. It moves with the text until it is set again.
+
+import * as cm from "../../vendor/codemirror.js";
+import { render } from "../lib/html.js";
+
+const setLayer = cm.StateEffect.define();
+const LAYERS = Object.fromEntries(
+  ["changes", "grey", "note", "error"].map((name) => [name, defineLayer(name)]),
+);
+
+export const annotations = Object.values(LAYERS);
+
+/** The effect that replaces the layer `name`. */
+export function annotate(name, items) {
+  return setLayer.of({ name, items });
+}
+
+function defineLayer(name) {
+  return cm.StateField.define({
+    create: () => ({ lines: cm.Decoration.none, gutter: cm.RangeSet.empty }),
+    update({ lines, gutter }, { effects, changes, newDoc }) {
+      const set = effects.findLast((effect) => effect.is(setLayer) && effect.value.name === name);
+      if (set) return buildLayer(set.value.items, newDoc);
+      return { lines: lines.map(changes), gutter: gutter.map(changes) };
+    },
+    provide: (field) => [
+      cm.EditorView.decorations.from(field, ({ lines }) => lines),
+      cm.gutterLineClass.from(field, ({ gutter }) => gutter),
+    ],
+  });
+}
+
+function buildLayer(items, doc) {
+  const [lines, gutter] = [[], []];
+  for (const { line, className, block } of items) {
+    const { from, to } = doc.line(Math.max(1, Math.min(doc.lines, line)));
+    lines.push(cm.Decoration.line({ class: className }).range(from));
+    gutter.push(new GutterClass(className).range(from));
+    if (block)
+      lines.push(cm.Decoration.widget({ widget: new Block(block), block: true, side: 1 }).range(to));
+  }
+  return { lines: cm.Decoration.set(lines, true), gutter: cm.RangeSet.of(gutter, true) };
+}
+
+class GutterClass extends cm.GutterMarker {
+  constructor(className) {
+    super();
+    this.elementClass = className;
+  }
+}
+
+class Block extends cm.WidgetType {
+  constructor(content) {
+    super();
+    this.content = content;
+  }
+
+  toDOM() {
+    const element = Object.assign(document.createElement("div"), { className: "config-block" });
+    render(this.content, element);
+    return element;
+  }
+
+  /** Keeps the element, and so the focus in it. */
+  updateDOM(element) {
+    render(this.content, element);
+    return true;
+  }
+
+  destroy(element) {
+    render(null, element);
+  }
+}

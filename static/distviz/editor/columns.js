@@ -1,0 +1,140 @@
+// The page with a configuration: the text beside the results, or on a phone as two tabs.
+
+import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/html.js";
+import { t } from "../lib/text.js";
+import { compareStrategies, describeTransfer, openStage } from "./bridge.js";
+import { Head, Notices } from "./head.js";
+import { findNote } from "./note.js";
+import { Results } from "./results/results.js";
+import { Tabs } from "./tabs.js";
+import { TextEditor } from "./text_editor.js";
+import { TextPanel } from "./text_panel.js";
+
+export function Columns({ workspace }) {
+  const { connection } = workspace;
+  const { draft, analysis } = workspace.current.value;
+  const editor = useMemo(() => new TextEditor(draft), []);
+  const [column, setColumn] = useState("text");
+  const [chosen, setChosen] = useState(null);
+  const [result, error] = [analysis.result.value, analysis.error.value];
+  const selection = result?.rows.some(({ key }) => key === chosen?.[0]) ? chosen : null;
+  const pool = (selection ?? result?.focus)?.[0];
+  const row = result?.rows.find(({ key }) => key === pool) ?? result?.rows[0];
+  const note = error ? null : findNote(analysis.notes.value.list, selection, result);
+  const reveal = (file, line) => {
+    if (!Object.hasOwn(draft.files.value, file)) return;
+    draft.tab.value = file;
+    return editor.reveal(line);
+  };
+  const showLine = async (file, line) => {
+    setColumn("text");
+    await reveal(file, line);
+    editor.focusLine(line);
+  };
+  const showNote = async () => {
+    await showLine(note.file, note.line);
+    editor.focusBlock();
+  };
+  const getContext = () => {
+    const { base, files } = draft.state.value;
+    return { connection, base, files, ...analysis.getInputs() };
+  };
+  const hint = describeTransfer(analysis.getInputs().log);
+  useEffect(() => () => editor.destroy(), []);
+  useUndoKeys(draft);
+  useReveal(draft, chosen, error?.line ? error : note, reveal);
+  return html`<${Head}
+      workspace=${workspace}
+      row=${row}
+      compare=${() => compareStrategies(getContext(), row?.key ?? null)}
+      compareHint=${hint}
+    />
+    <${Notices} workspace=${workspace} />
+    <${Tabs}
+      tabs=${listColumns(result, error)}
+      current=${column}
+      select=${setColumn}
+      label=${t("View")}
+      className="config-column-tabs"
+    />
+    <div class="config-columns" data-column=${column}>
+      <${TextPanel} ...${{ workspace, editor, note, showLine }} />
+      <div class="config-results" id="config-results">
+        ${
+          error && !result
+            ? html`<p class="empty">${t("The results appear when the configuration can be read.")}</p>`
+            : html`<${Results}
+                ...${{ result, selection, connection }}
+                isStale=${Boolean(error)}
+                onSelect=${setChosen}
+                onShowLine=${showLine}
+                onOpenStage=${(body) => workspace.attempt(() => openStage(getContext(), body))}
+                stageHint=${hint}
+                fix=${{
+                  ...analysis.fix.value,
+                  start: () => analysis.findFix(),
+                  cancel: () => analysis.cancelFix(),
+                }}
+              />`
+        }
+        ${
+          note &&
+          html`<button type="button" class="button primary config-to-note" onClick=${showNote}>
+            ${t("Go to the note at line {line}", note)}
+          </button>`
+        }
+      </div>
+    </div>`;
+}
+
+function listColumns(result, error) {
+  const [state, sign, words] = describeState(result, error);
+  const label = html`${t("Results")}
+    <span class=${`tag plain ${state}`}><span aria-hidden="true">${sign}</span>${words}</span>`;
+  return [
+    { key: "text", label: t("Text"), panel: "config-text" },
+    { key: "results", label, panel: "config-results" },
+  ];
+}
+
+/** [the class of a tag, a sign, a few words]. */
+function describeState(result, error) {
+  if (error) return ["stopped", "!", t("error")];
+  if (!result?.headline || result.is_regression === null) return ["stopped", "…", t("running")];
+  if (result.is_regression) return ["failed", "▲", t("worse")];
+  if (result.findings.length > 0) return ["ok", "▼", t("better")];
+  return SEVERITIES()[result.severity];
+}
+
+/**
+ * Scrolls to `place`, {file, line}, once after the page opens and once after each selection.
+ * It never moves the text away from someone who has begun to type.
+ */
+function useReveal(draft, selection, place, reveal) {
+  const typedBefore = useRef(0);
+  useLayoutEffect(() => {
+    if (selection) typedBefore.current = draft.typedCount;
+  }, [selection]);
+  useLayoutEffect(() => {
+    if (place && typedBefore.current === draft.typedCount && !draft.lastStep.value)
+      reveal(place.file, place.line);
+  }, [place]);
+  useLayoutEffect(() => void (selection && place && reveal(place.file, place.line)), [selection]);
+}
+
+/** They also work outside the text, such as right after "Find a fix". */
+function useUndoKeys(draft) {
+  useEffect(() => {
+    const press = (event) => {
+      const key = event.key?.toLowerCase();
+      const isShortcut = (event.ctrlKey || event.metaKey) && !event.altKey;
+      if (!isShortcut || !["z", "y"].includes(key) || event.target.closest("input, dialog")) return;
+      event.preventDefault();
+      if (key === "z" && !event.shiftKey) draft.undo();
+      else draft.redo();
+    };
+    const { body } = document;
+    body.addEventListener("keydown", press);
+    return () => body.removeEventListener("keydown", press);
+  }, []);
+}

@@ -1,0 +1,146 @@
+// The chips for the traffic and the SLO. Each opens a small form below itself.
+
+import { number } from "../lib/format.js";
+import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
+import { icon } from "../lib/icons.js";
+import { NumberBox } from "../lib/number_box.js";
+import { t } from "../lib/text.js";
+import { describeTraffic } from "../stress/traffic.js";
+import { chooseFiles } from "./arrivals.js";
+
+/** row: the selected one of the result, if there is one yet. */
+export function Conditions({ workspace, row }) {
+  const { draft, analysis } = workspace.current.value;
+  const { conditions } = draft.state.value;
+  // Without a result, the chips are still the way to correct what was entered.
+  if (!row && !(analysis.error.value && (conditions.traffic || conditions.objective))) return null;
+  const set = (key, value) => {
+    const { [key]: _previous, ...others } = conditions;
+    draft.update({ conditions: value ? { ...others, [key]: value } : others });
+  };
+  const hasLog = Boolean(draft.log.value) && !analysis.logError.value;
+  const addLog = () => chooseFiles((chosen) => workspace.add(chosen));
+  return html`<${Chip}
+      label=${row?.traffic ?? t("Traffic")}
+      fields=${listTrafficFields(analysis.result.value?.inputs ?? [], conditions.traffic, hasLog)}
+      submit=${(values) => set("traffic", values)}
+      canReset=${Boolean(conditions.traffic)}
+    >
+      ${
+        hasLog
+          ? t("The log shows the rate and the service times, but not the workers.")
+          : html`${t("Replace a guess if you know the real number.")}${" "}
+              <button type="button" class="config-link" onClick=${addLog}>
+                ${t("Add an access log")}
+              </button>`
+      }
+    </${Chip}>
+    <${Chip}
+      label=${row?.slo.text ?? t("SLO")}
+      fields=${listSloFields(conditions.objective ?? row?.slo.objective ?? {})}
+      submit=${(values) => set("objective", values && toObjective(values))}
+      canReset=${Boolean(conditions.objective)}
+    >
+      ${t("A cell passes if its requests meet this service level objective (SLO).")}
+    </${Chip}>`;
+}
+
+/** A guess is only the placeholder, so that it stays one until the user types a number. */
+function listTrafficFields(inputs, stated, hasLog) {
+  return Object.entries(describeTraffic())
+    .filter(([key]) => !hasLog || key === "workers")
+    .map(([key, { label, ...node }]) => {
+      const input = inputs.find((one) => one.key === key);
+      return { key, label, node, value: stated?.[key], placeholder: input?.value };
+    });
+}
+
+function listSloFields({ percentile = 0.99, below_ms }) {
+  return [
+    {
+      key: "percent",
+      label: t("Requests that must succeed (%)"),
+      node: { minimum: 1, maximum: 99.999 },
+      value: Number((100 * percentile).toPrecision(8)),
+      isRequired: true,
+    },
+    {
+      key: "below_ms",
+      label: t("Within (ms)"),
+      node: { exclusiveMinimum: 0, maximum: 864e5 },
+      value: below_ms,
+      isRequired: true,
+    },
+  ];
+}
+
+/** The form has one share, so errors may use all of the budget, as in the default SLO. */
+function toObjective({ percent, below_ms }) {
+  const round = (share) => Number(share.toFixed(8));
+  return { percentile: round(percent / 100), below_ms, failure_share: round(1 - percent / 100) };
+}
+
+/** submit(values by key, or null for the defaults). */
+function Chip({ label, fields, submit, canReset, children }) {
+  const [isOpen, setOpen] = useState(false);
+  const chip = useRef(null);
+  useLayoutEffect(() => {
+    if (!isOpen) return;
+    const closeOutside = ({ target }) => chip.current.contains(target) || setOpen(false);
+    const names = ["pointerdown", "focusin"];
+    chip.current.querySelector("input").select();
+    chip.current.querySelector("input").focus();
+    for (const name of names) document.addEventListener(name, closeOutside);
+    return () => names.forEach((name) => document.removeEventListener(name, closeOutside));
+  }, [isOpen]);
+  const close = () => {
+    setOpen(false);
+    chip.current.firstElementChild.focus();
+  };
+  const finish = (values) => {
+    submit(values);
+    close();
+  };
+  return html`<div class="config-chip" ref=${chip} onKeyDown=${({ key }) => key === "Escape" && close()}>
+    <button type="button" class="stress-slo" aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>
+      ${label}${icon("pencil")}
+    </button>
+    ${isOpen && html`<${ChipForm} ...${{ label, fields, finish, canReset, children }} />`}
+  </div>`;
+}
+
+function ChipForm({ label, fields, finish, canReset, children }) {
+  const [values, setValues] = useState(() =>
+    Object.fromEntries(fields.map(({ key, value }) => [key, value])),
+  );
+  const submit = (event) => {
+    event.preventDefault();
+    const entered = Object.entries(values).filter(([, value]) => typeof value === "number");
+    finish(entered.length > 0 ? Object.fromEntries(entered) : null);
+  };
+  return html`<form aria-label=${label} onSubmit=${submit}>
+    <p>${children}</p>
+    ${fields.map(
+      ({ key, label, node, placeholder, isRequired }) => html`<label key=${key}>
+        ${label}
+        <${NumberBox}
+          name=${key}
+          node=${node}
+          value=${values[key]}
+          required=${isRequired}
+          placeholder=${placeholder && number(placeholder, 2)}
+          change=${(value) => setValues((before) => ({ ...before, [key]: value }))}
+        />
+      </label>`,
+    )}
+    <div class="row">
+      <button class="button primary small">${t("Update")}</button>
+      ${
+        canReset &&
+        html`<button type="button" class="button quiet small" onClick=${() => finish(null)}>
+          ${t("Use the default")}
+        </button>`
+      }
+    </div>
+  </form>`;
+}

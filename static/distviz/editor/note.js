@@ -1,0 +1,40 @@
+// The blocks below a line of the text: the note of a failing cell, and an error.
+
+import { html } from "../lib/html.js";
+import { t } from "../lib/text.js";
+
+/** The note of the selected cell. Until the user selects one, any note is better than none. */
+export function findNote(notes, selection, result) {
+  const [pool, test] = selection ?? result?.focus ?? [];
+  const own = notes.find((note) => note.pool === pool && note.test === test);
+  return own ?? (selection ? null : (notes[0] ?? null));
+}
+
+/** A remedy has whole texts, so it applies only to those that it was made for. */
+export function NoteBlock({ note, draft, analysis, onApplied }) {
+  const { title, text, remedy, is_pending } = note;
+  const isCurrent = analysis.notes.value.files === draft.files.value;
+  const apply = () => {
+    if (!isCurrent) return;
+    analysis.apply(remedy.files, t("Remedy applied"));
+    onApplied();
+  };
+  return html`<div class=${`config-note ${isCurrent ? "" : "is-stale"}`} role="note" tabindex="-1">
+    <p><b>${title}</b> ${text}</p>
+    ${is_pending && html`<p class="quiet-text">${t("Looking for a remedy…")}</p>`}
+    ${
+      remedy &&
+      html`<pre translate="no">${remedy.lines.join("\n")}</pre>
+        <p>
+          <span class="quiet-text">${remedy.outcome}</span>${" "}
+          <button type="button" class="config-link" aria-disabled=${!isCurrent} onClick=${apply}>
+            ${t("Apply")}
+          </button>
+        </p>`
+    }
+  </div>`;
+}
+
+export function ErrorBlock({ error }) {
+  return html`<p class="config-note is-error">${error.message}</p>`;
+}

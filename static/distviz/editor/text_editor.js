@@ -1,0 +1,123 @@
+// CodeMirror for one file of a Draft at a time. Its colours are in style/editor.css.
+
+import * as cm from "../../vendor/codemirror.js";
+import { listBasics } from "../controls/code_basics.js";
+import { annotate, annotations } from "./annotations.js";
+import { highlighting } from "./highlighting.js";
+import { listChanges, toPlain } from "./texts.js";
+
+const fromDraft = cm.Annotation.define();
+
+export class TextEditor {
+  #draft;
+  #view = new cm.EditorView();
+  #path = null;
+  /** By path: the cursor and the scroll position of a file that is not shown. */
+  #places = new Map();
+
+  constructor(draft) {
+    this.#draft = draft;
+    this.element = this.#view.dom;
+  }
+
+  /** Another path removes all annotations. */
+  show(path, text) {
+    const plain = toPlain(text);
+    if (path !== this.#path) return this.#switchTo(path, plain);
+    const shown = this.#view.state.doc.toString();
+    if (shown === plain) return;
+    const changes = listChanges(shown, plain);
+    const anchor = changes[0].from + changes[0].insert.length;
+    this.#view.dispatch({
+      changes,
+      selection: { anchor },
+      effects: cm.EditorView.scrollIntoView(anchor, { yMargin: 80 }),
+      annotations: fromDraft.of(true),
+    });
+  }
+
+  /** See annotations.js. */
+  annotate(layer, items) {
+    this.#view.dispatch({ effects: annotate(layer, items) });
+  }
+
+  /** Scrolls only the editor, never the page. Resolves when the line is drawn. */
+  async reveal(line) {
+    const { scrollDOM } = this.#view;
+    // The heights of lines that have not been drawn are estimates, so the second pass corrects.
+    for (let pass = 0; pass < 2; pass += 1) {
+      await new Promise(requestAnimationFrame);
+      const { top, bottom } = this.#view.lineBlockAt(this.#findLine(line).from);
+      const isVisible =
+        top >= scrollDOM.scrollTop && bottom + 16 <= scrollDOM.scrollTop + scrollDOM.clientHeight;
+      if (!isVisible) scrollDOM.scrollTop = top - scrollDOM.clientHeight / 3;
+    }
+    await new Promise(requestAnimationFrame);
+  }
+
+  focusLine(line) {
+    this.#view.dispatch({ selection: { anchor: this.#findLine(line).to } });
+    this.#view.focus();
+  }
+
+  /** Focuses the button of the block that is shown, or else the block. */
+  focusBlock() {
+    const block = this.element.querySelector(".config-note");
+    (block?.querySelector("button") ?? block)?.focus();
+  }
+
+  /** After a button has gone. On a touch screen that would only raise the keyboard. */
+  takeFocus() {
+    if (!matchMedia("(pointer: coarse)").matches) this.#view.focus();
+  }
+
+  destroy() {
+    this.#view.destroy();
+  }
+
+  #findLine(line) {
+    const { doc } = this.#view.state;
+    return doc.line(Math.max(1, Math.min(doc.lines, line)));
+  }
+
+  #switchTo(path, doc) {
+    const view = this.#view;
+    const { head } = view.state.selection.main;
+    this.#places.set(this.#path, { head, scroll: view.scrollSnapshot(), size: view.state.doc.length });
+    this.#path = path;
+    const place = this.#places.get(path);
+    const isUnchanged = place?.size === doc.length;
+    const selection = { anchor: isUnchanged ? place.head : 0 };
+    const extensions = this.#listExtensions(path, doc);
+    view.setState(cm.EditorState.create({ doc, selection, extensions }));
+    view.setTabFocusMode(true);
+    if (isUnchanged) view.dispatch({ effects: place.scroll });
+    else view.scrollDOM.scrollTop = 0;
+  }
+
+  #listExtensions(path, doc) {
+    const draft = this.#draft;
+    const travel = { historyUndo: () => draft.undo(), historyRedo: () => draft.redo() };
+    return [
+      listBasics([]),
+      highlighting,
+      annotations,
+      cm.indentUnit.of(doc.match(/^(\t| {2,4})(?=[^\s#])/m)?.[1] ?? "    "),
+      cm.EditorView.lineWrapping,
+      cm.EditorView.contentAttributes.of({
+        "aria-label": path,
+        "aria-describedby": "config-keys",
+        tabindex: "0",
+      }),
+      // the browser's own menu
+      cm.EditorView.domEventHandlers({
+        beforeinput: ({ inputType }) => inputType in travel && (travel[inputType](), true),
+        drop: ({ dataTransfer }) => dataTransfer.files.length > 0, // the page adds them as files
+      }),
+      cm.EditorView.updateListener.of(({ docChanged, transactions, state }) => {
+        if (docChanged && !transactions.some((change) => change.annotation(fromDraft)))
+          draft.type(path, state.doc.toString());
+      }),
+    ];
+  }
+}
