@@ -59,7 +59,7 @@ SHOWN = {
     "editor/page.js": {"controls", "editor", "lib", "marks", "player", "recordings", "setup", "stress", "trace", "vendor"},
     "gallery/gallery.js": CARDS,
     "home/choose.js": {"home", "lib"},
-    "home/home.js": {"home", "lib", "marks", "player", "stress", "trace", "vendor"},
+    "home/home.js": {"editor", "home", "lib", "marks", "player", "recordings", "stress", "trace", "vendor"},
     "hunt/hunt.js": {"hunt", "lib"},
     "my_work/my_work.js": CARDS | {"controls", "my_work"},
     "my_work/open_link.js": {"lib", "my_work", "vendor"},
@@ -67,7 +67,7 @@ SHOWN = {
     "site/choice_page.js": {"home", "lib", "site"},
     "site/draw_page.js": SITE_STAGE,
     "site/form_page.js": {"lib", "site", "vendor"},
-    "site/home_page.js": {"home", "lib", "marks", "player", "sharing", "site", "stress", "trace", "vendor"},
+    "site/home_page.js": {"editor", "home", "lib", "marks", "player", "recordings", "sharing", "site", "stress", "trace", "vendor"},
     "site/recorded_page.js": SITE_STAGE,
     "site/run_page.js": SITE_STAGE,
     "site/stress_page.js": {"controls", "lib", "site", "stress", "vendor"},
@@ -112,6 +112,12 @@ def test_a_page_loads_only_what_it_shows(page_module):
     files = loaded(OWN / "main.js", OWN / page_module)
     assert {file.relative_to(OWN).parts[0] if file.is_relative_to(OWN) else "vendor" for file in files} - {"main.js"} <= folders
     assert transfer_bytes(files) <= MAX_TRANSFER_BYTES
+
+
+@pytest.mark.parametrize("page_module", ["home/home.js", "site/home_page.js"])
+def test_home_page_loads_only_the_way_into_the_editor(page_module):
+    files = loaded(OWN / "main.js", OWN / page_module)
+    assert {file.name for file in files if file.parent.name in ("editor", "recordings")} == {"arrivals.js", "handover.js", "folder.js"}
 
 
 def stage_files(key: str, dynamic: bool, editable: bool = False) -> list[Path]:

@@ -103,7 +103,9 @@ function describeState(result, error) {
   if (!result?.headline || result.is_regression === null) return ["stopped", "…", t("running")];
   if (result.is_regression) return ["failed", "▲", t("worse")];
   if (result.findings.length > 0) return ["ok", "▼", t("better")];
-  return SEVERITIES()[result.severity];
+  if (result.severity === "ok") return ["ok", "✓", t("OK")];
+  if (result.severity === "undecided") return ["unknown", "?", t("undecided")];
+  return ["unknown", "!", t("SLO missed")];
 }
 
 /**

@@ -1,5 +1,5 @@
-// The home page: the autoplaying comparison, the stress test's form and the search.
-// The server renders everything else.
+// The home page: the autoplaying comparison, the way into the editor, the stress test's form and
+// the search. The server renders everything else.
 
 import { number } from "../lib/format.js";
 import { runInPlace } from "../lib/run_form.js";
@@ -9,6 +9,7 @@ import { read } from "../player/playback.js";
 import { show } from "../player/player.js";
 import { showPoolForm } from "../stress/pool_form.js";
 import { keepFiltering } from "./catalogue.js";
+import { acceptConfigs } from "./own_config.js";
 
 const START_NS = 8e9; // the lanes differ clearly by then
 
@@ -32,6 +33,7 @@ export function start(root) {
 
 /** The part that needs no server. `onServer(id, at_ns)` is called for a click in the picture. */
 export function startHome(root, onServer) {
+  acceptConfigs(root.querySelector("#test-config"));
   showPoolForm(root.querySelector("#stress-test > div"));
   labelControls(root.querySelector("#find"));
   keepFiltering(root.querySelector("#find"));
