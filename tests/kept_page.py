@@ -6,7 +6,11 @@ from unittest.mock import Mock
 import pytest
 from playwright.sync_api import Browser, ConsoleMessage, Error, Page
 
-STILL = """() => { localStorage.clear(); sessionStorage.clear(); }"""
+STILL = """async () => {
+  localStorage.clear();
+  sessionStorage.clear();
+  for (const { name } of await indexedDB.databases()) indexedDB.deleteDatabase(name);
+}"""
 
 LASTING = ("add_init_script", "expose_binding", "expose_function", "on", "once", "route_web_socket", "set_extra_http_headers")
 """Methods of a page and of its context whose effect survives a reset. `unroute_all` does not remove a WebSocket route."""

@@ -13,6 +13,7 @@ from tests.browser.test_judge import STALE, file_of
 FOR_ALL = [
     "/",
     "/?q=raft",
+    "/test/",
     "/runs/",
     "/scenarios/one-slow-server/",
     "/scenarios/raft-isolated-leader/",

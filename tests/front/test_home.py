@@ -31,6 +31,7 @@ LINES = """<a href="#system-raft">Understand Raft</a><a href="#find">Find</a><se
         <ul><li>Split votes<p>Six servers.</p><a href="/scenarios/raft-split-vote/">Set up</a></li>
             <li>Old value<p>A lease.<em>a bug to find</em></p></li></ul></section>
     <section id="system-paxos"><h3>Paxos</h3><ul><li>The duel<p>Two proposers.</p></li></ul></section></section>
+    <section id="test-config"><button></button><a href="/test/"></a></section>
     <section id="stress-test"><div></div></section>
     <form id="run"></form><form id="demonstration"></form><div data-playback="/static/distviz/home/demonstration.playback"></div>"""
 

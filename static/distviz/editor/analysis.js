@@ -20,7 +20,7 @@ export class Analysis {
   logError = signal("");
   /** {path: line numbers}. */
   grey = signal({});
-  /** {list, files: the texts that they are about}. */
+  /** {list, files: the texts that they are about, or null if they are outdated}. */
   notes = signal({ list: [], files: null });
   /** {isRunning, progress, outcome} of "Find a fix". */
   fix = signal({ isRunning: false, progress: null, outcome: null });
@@ -87,6 +87,19 @@ export class Analysis {
   cancelFix() {
     this.#cancel("fix");
     this.fix.value = { isRunning: false, progress: null, outcome: null };
+  }
+
+  /** Only the first few notes get a remedy unasked. */
+  async completeNote(pending) {
+    const { pool, test } = pending;
+    const replace = (note) => {
+      const { list, files } = this.notes.peek();
+      const complete = note ?? { ...pending, is_pending: false };
+      const others = list.map((one) => (isSameCell(one, pending) ? complete : one));
+      this.notes.value = { list: others, files };
+    };
+    if (this.notes.peek().files !== this.#draft.files.peek()) return;
+    await this.#ask("note", { pool, test }, ({ note }) => replace(note)).catch(() => replace(null));
   }
 
   /** Resolves to {name, text}; the text is empty if nothing differs. */
@@ -174,7 +187,7 @@ export class Analysis {
         this.error.value = null;
         if (result) this.result.value = result;
         if (marks) this.grey.value = marks.grey;
-        if (notes) this.notes.value = { list: notes, files };
+        if (notes) this.#showNotes(notes, files);
       });
     this.#cancel("edit");
     try {
@@ -183,6 +196,14 @@ export class Analysis {
     } catch (error) {
       this.#report(error);
     }
+  }
+
+  /** A note that `completeNote` has finished may still be pending in a later list. */
+  #showNotes(notes, files) {
+    const { list, files: before } = this.notes.peek();
+    const known = before === files ? list : [];
+    const choose = (note) => (note.is_pending && known.find((one) => isSameCell(one, note))) || note;
+    this.notes.value = { list: notes.map(choose), files };
   }
 
   #report(error) {
@@ -208,9 +229,16 @@ export class Analysis {
       this.#requests[kind] = null;
     }
     if (!kinds.includes("edit")) return;
+    this.#cancel("note");
+    // They stay in place, so that the text does not jump, but cannot be applied any more.
+    this.notes.value = { list: this.notes.peek().list, files: null };
     clearTimeout(this.#editTimer);
     clearTimeout(this.#errorTimer);
   }
+}
+
+function isSameCell(a, b) {
+  return a.pool === b.pool && a.test === b.test;
 }
 
 function isAboutInput({ status }) {

@@ -41,6 +41,7 @@ export function Columns({ workspace }) {
   };
   const hint = describeTransfer(analysis.getInputs().log);
   useEffect(() => () => editor.destroy(), []);
+  useEffect(() => void (note?.is_pending && analysis.completeNote(note)), [note]);
   useUndoKeys(draft);
   useReveal(draft, chosen, error?.line ? error : note, reveal);
   return html`<${Head}

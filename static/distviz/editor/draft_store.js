@@ -82,13 +82,15 @@ export class DraftStore {
   }
 }
 
-function openDatabase() {
+async function openDatabase() {
   const request = indexedDB.open(DATABASE, 1);
   request.onupgradeneeded = () => {
     request.result.createObjectStore("drafts");
     request.result.createObjectStore("logs");
   };
-  return settle(request);
+  const database = await settle(request);
+  database.onversionchange = () => database.close(); // or it blocks a newer release in another tab
+  return database;
 }
 
 async function listRecords(drafts) {
