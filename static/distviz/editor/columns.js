@@ -5,6 +5,7 @@ import { t } from "../lib/text.js";
 import { compareStrategies, describeTransfer, openStage } from "./bridge.js";
 import { Head, Notices } from "./head.js";
 import { findNote } from "./note.js";
+import { useLatest } from "./results/latest.js";
 import { Results } from "./results/results.js";
 import { Tabs } from "./tabs.js";
 import { TextEditor } from "./text_editor.js";
@@ -18,9 +19,10 @@ export function Columns({ workspace }) {
   const [chosen, setChosen] = useState(null);
   const [result, error] = [analysis.result.value, analysis.error.value];
   const selection = result?.rows.some(({ key }) => key === chosen?.[0]) ? chosen : null;
-  const pool = (selection ?? result?.focus)?.[0];
+  const focus = useLatest(result?.focus);
+  const pool = (selection ?? focus)?.[0];
   const row = result?.rows.find(({ key }) => key === pool) ?? result?.rows[0];
-  const note = error ? null : findNote(analysis.notes.value.list, selection, result);
+  const note = error ? null : findNote(analysis.notes.value.list, selection, focus);
   const reveal = (file, line) => {
     if (!Object.hasOwn(draft.files.value, file)) return;
     draft.tab.value = file;

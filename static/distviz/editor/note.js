@@ -4,8 +4,8 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 
 /** The note of the selected cell. Until the user selects one, any note is better than none. */
-export function findNote(notes, selection, result) {
-  const [pool, test] = selection ?? result?.focus ?? [];
+export function findNote(notes, selection, focus) {
+  const [pool, test] = selection ?? focus ?? [];
   const own = notes.find((note) => note.pool === pool && note.test === test);
   return own ?? (selection ? null : (notes[0] ?? null));
 }
