@@ -26,9 +26,9 @@ def export_scenario(pool: PoolVariant, raw: Mapping[str, object], is_link: bool,
     kept = {name: value for name, value in raw.items() if name not in ("text", "watch_for")}  # they describe the base
     if is_link:
         kept |= _detach(pool, parse(kept))
-    if is_edited:
-        kept["title"] = {language: text.format(title=in_language(kept["title"], language)) for language, text in _EDITED.items()}
-    return parse(kept)
+    document = parse(kept)
+    title = {language: text.format(title=in_language(document.title, language)) for language, text in _EDITED.items()}
+    return parse(kept | {"title": title}) if is_edited else document
 
 
 def describe_upload(document: ScenarioDocument, request: EditRequest) -> dict[str, object] | None:
