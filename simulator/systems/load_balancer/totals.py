@@ -59,9 +59,13 @@ class ScriptedRun:
         self._grace_ns, self.run.grace_ns = self.run.grace_ns, 0  # the stability is judged before the graceful stop
 
     def advance_to_end(self) -> None:
-        """The kernel is interrupted only for the actions, and to show that the run is alive."""
+        """Of the duration."""
+        self.advance(self._order.duration_ns)
+
+    def advance(self, end_ns: int) -> None:
+        """The kernel is interrupted only for the actions, and to show that the run is alive. Actions at `end_ns` are left for later."""
         run = self.run
-        for until_ns in _list_beats(run, self._order.duration_ns):
+        for until_ns in _list_beats(run, end_ns):
             while self._waiting and self._waiting[0].at_ns < until_ns:
                 self._try_action(self._waiting.popleft())
             run.advance(until_ns)

@@ -22,6 +22,7 @@ HANDLERS = {
     "edit": "comparing:compare_edit",
     "strategies": "bridge.strategies:prepare_strategies",
     "lanes": "bridge.lanes:prepare_lanes",
+    "play": "playback_lanes:play_cell",
 }
 """By the kind of request: a function of this package that takes the session and the body, and returns Replies."""
 KEPT_CELLS = 2000

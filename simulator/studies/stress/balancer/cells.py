@@ -94,7 +94,7 @@ class Runner:
         """One run for each seed."""
         document = read_cell(scenario)
         config = get_balancer(document)
-        runs = [observe(config, seed, order, watched) for seed, order in self._list_orders(document, seeds)]
+        runs = [observe(config, seed, order, watched) for seed, order in self.list_orders(document, seeds)]
         self._count_cost([run.totals for run in runs])
         return runs
 
@@ -102,7 +102,7 @@ class Runner:
         """The totals of one run for each seed. It is faster than `observe`, because it does not locate the late requests."""
         document = read_cell(scenario)
         config = get_balancer(document)
-        runs = [count_totals(config, seed, order) for seed, order in self._list_orders(document, seeds)]
+        runs = [count_totals(config, seed, order) for seed, order in self.list_orders(document, seeds)]
         self._count_cost(runs)
         return runs
 
@@ -145,7 +145,7 @@ class Runner:
             totals["routes"] = [add_up_route(route, runs) for route in self._routes]
         return totals
 
-    def _list_orders(self, document: ScenarioDocument, seeds: Sequence[int]) -> Iterator[tuple[int, Order]]:
+    def list_orders(self, document: ScenarioDocument, seeds: Sequence[int]) -> Iterator[tuple[int, Order]]:
         """One at a time, because the traffic of a seed may be large."""
         actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
         times = document.duration_ns, document.warm_up_ns, _count_steps(document, self._steps)

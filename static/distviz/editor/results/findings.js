@@ -70,7 +70,7 @@ function listFolds(result, handlers) {
   return [
     better.length > 0 && {
       key: "better",
-      title: t("Improvements: {count}", { count: better.length }),
+      title: t("Improvements"),
       content: html`<${FindingList} findings=${better} ...${handlers} />`,
     },
     warnings.length > 0 && {

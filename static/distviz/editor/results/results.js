@@ -10,6 +10,7 @@ import { Verdict } from "./verdict.js";
  * result: an EditResult, or null before the first one. isStale: it is not that of the current text.
  * selection: [pool key, test key], or null for the result's focus.
  * fix: {isRunning, progress, outcome, start, cancel}, the search for a fix.
+ * stageHint: what opening the stage sends to the server.
  */
 export function Results({
   result,
@@ -19,6 +20,7 @@ export function Results({
   connection,
   fix,
   onOpenStage,
+  stageHint,
   onShowLine,
 }) {
   const focus = useLatest(result?.focus);
@@ -26,7 +28,7 @@ export function Results({
   return html`<div class=${`edit-results ${isStale ? "is-stale" : ""}`}>
     <${Verdict} ...${{ result, isStale, fix, onSelect, onShowLine }} />
     ${result?.rows.length > 0 && html`<${TableCard} ...${{ result, selected, onSelect }} />`}
-    ${selected && html`<${CellCard} ...${{ result, selected, connection, onOpenStage }} />`}
+    ${selected && html`<${CellCard} ...${{ result, selected, connection, onOpenStage, stageHint }} />`}
   </div>`;
 }
 
