@@ -4,6 +4,7 @@ import json
 from collections.abc import MutableMapping, Sequence
 from hashlib import sha256
 from typing import NamedTuple
+from weakref import WeakKeyDictionary
 
 from simulator.judges.objective import Objective
 from simulator.studies.edit.variants import PoolVariant
@@ -44,9 +45,18 @@ class Outcome(NamedTuple):
 Outcomes = MutableMapping[str, Outcome]
 """By the key of a cell. They can be kept from one edit to the next."""
 
+_planned: WeakKeyDictionary[PoolVariant, dict[tuple[str, int | None], Cell]] = WeakKeyDictionary()
+
 
 def plan_cell(pool: PoolVariant, test: PlannedTest, most_seeds: int | None = None) -> Cell:
-    """test: one of the base's tests or checks."""
+    """test: one of the base's tests or checks. The cells of the base are planned once for all edits."""
+    planned, key = _planned.setdefault(pool, {}), (json.dumps(test), most_seeds)
+    if key not in planned:
+        planned[key] = _build_cell(pool, test, most_seeds)
+    return planned[key]
+
+
+def _build_cell(pool: PoolVariant, test: PlannedTest, most_seeds: int | None) -> Cell:
     details, is_check = pool.details, test not in pool.details["tests"]
     count = min(details["seeds"], most_seeds or (CHECK_SEEDS if is_check else details["seeds"]))
     seeds = range(details["first_seed"], details["first_seed"] + count)

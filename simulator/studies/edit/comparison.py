@@ -82,7 +82,8 @@ class Comparison:
     def list_changes(self) -> list[tuple[Pair, Change]]:
         """The tests and checks that are known to be better or worse."""
         changes = []
-        for pair in filter(self.has_outcomes, (*self.tests, *self.checks)):
+        differing = [pair for pair in (*self.tests, *self.checks) if pair.base.key != pair.edited.key]
+        for pair in filter(self.has_outcomes, differing):
             base, edited = self.get_outcomes(pair)
             objective = self.base.pools[pair.pool].planned.objective
             if change := find_change(base.score, edited.score, objective, pair.test["key"] == NO_FAULT):
@@ -105,7 +106,9 @@ class Comparison:
         return [each for each in self.suspects.simulated if each.reverted is None or each.reverted.signatures[pool] != signature]
 
     def _pair(self, pool: str, test: PlannedTest, most_seeds: int | None = None) -> Pair:
-        return Pair(pool, test, *(plan_cell(variant.pools[pool], test, most_seeds) for variant in (self.base, self.edited)))
+        base = plan_cell(self.base.pools[pool], test, most_seeds)
+        is_changed = self.edited.signatures[pool] != self.base.signatures[pool]
+        return Pair(pool, test, base, plan_cell(self.edited.pools[pool], test, most_seeds) if is_changed else base)
 
     def _list_changed_pools(self) -> list[tuple[str, PoolVariant]]:
         return [(key, pool) for key, pool in self.edited.pools.items() if pool.signature != self.base.signatures[key]]

@@ -2,12 +2,14 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from weakref import WeakKeyDictionary
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.redaction import write_name
 from simulator.reports.sentences import capitalised, counted
 from simulator.reports.units import UNKNOWN, number
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.proxy_origin import Names
 from simulator.studies.edit.cells import Outcome
 from simulator.studies.edit.changes import Change
 from simulator.studies.edit.comparison import Comparison, Pair
@@ -27,6 +29,8 @@ from simulator.studies.study import TaskResult
 
 Changes = Mapping[tuple[str, str], Change]
 """By the keys of the pool and the test."""
+
+_unchanged_rows: WeakKeyDictionary[PoolVariant, EditRow] = WeakKeyDictionary()
 
 
 def build_grid(pool: PoolVariant, outcomes: Sequence[Outcome | None] = ()) -> Grid:
@@ -50,16 +54,31 @@ def list_columns(comparison: Comparison) -> tuple[StressTest, ...]:
 
 
 def describe_row(comparison: Comparison, key: str, columns: Sequence[StressTest], changes: Changes) -> EditRow:
-    """key: that of a pool which both versions have."""
-    pool = comparison.edited.pools[key]
+    """key: that of a pool which both versions have. Most pools of a large file are unchanged, so their rows are worded once."""
+    base, edited = comparison.base.pools[key], comparison.edited.pools[key]
     pairs = [pair for pair in comparison.tests if pair.pool == key]
+    is_unchanged = base.signature == edited.signature and _get_names(base) == _get_names(edited)
+    if not (is_unchanged and all(map(comparison.has_outcomes, pairs))):
+        return _build_row(comparison, edited, pairs, columns, changes)
+    if base not in _unchanged_rows:
+        _unchanged_rows[base] = _build_row(comparison, base, pairs, columns, changes)
+    return _unchanged_rows[base]
+
+
+def _get_names(pool: PoolVariant) -> Names | None:
+    return pool.document.proxy.names if pool.document.proxy else None
+
+
+def _build_row(
+    comparison: Comparison, pool: PoolVariant, pairs: Sequence[Pair], columns: Sequence[StressTest], changes: Changes
+) -> EditRow:
     grid = build_grid(pool, [comparison.outcomes.get(pair.edited.key) for pair in pairs])
     cells = {pair.test["key"]: _describe_cell(comparison, pair, grid, index, changes) for index, pair in enumerate(pairs)}
     rate = number(significant(pool.planned.pilot["rate_per_s"], 2))
     servers = counted(sum(group.count for group in pool.config.servers if not group.disabled), SERVERS)
     source = comparison.baseline.log_name if pool.planned.inputs else Phrase(N_("example"))
     return EditRow(
-        key,
+        pool.planned.key,
         write_name(pool.edited.setup.upstream),
         Phrase(N_("{servers} · {rate}/s"), servers=servers, rate=rate),
         describe_slo(pool.planned.objective, pool.details["has_default_slo"]),
