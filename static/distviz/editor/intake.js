@@ -82,7 +82,7 @@ async function readFile({ path, file }) {
       const content = await file.arrayBuffer();
       return { path: path || "access.log", kind: file.size ? "log" : "empty", content };
     }
-    if (head.includes("\0") || (await isGzipped(file))) return { path, kind: "binary" };
+    if (head.includes("\u0000") || (await isGzipped(file))) return { path, kind: "binary" };
     if (PRIVATE_KEY.test(head) || (!path && !head.trim())) return { path, kind: "empty" };
     if (file.size > MAX_TEXT_BYTES) return { path, kind: "large" };
     const text = decode(await file.arrayBuffer());
