@@ -49,7 +49,7 @@ class PlannedPool:
 
     def __init__(self, key: str, base: BasePool, inputs: Inputs, request: StressRequest) -> None:
         self.key, self.base, self.document, self.inputs = key, base, base.document, inputs
-        self.name = write_name(base.setup.upstream)
+        self.name, self.request = write_name(base.setup.upstream), request
         plan = plan_strategies(self.document, request, self.inputs, Limits(), compares=False)
         self.details: Details = plan["details"]
         self.runs, self.requests = plan["runs"], plan["requests"]

@@ -205,7 +205,9 @@ def test_other_lines_are_not_quoted(line):
     assert not is_quotable(line.encode())
 
 
-@pytest.mark.parametrize("comment", ["primary", "Rechenzentrum Nord, Schrank 4", "ajouté pour les soldes", "behind HAProxy", "备用服务器"])
+@pytest.mark.parametrize(
+    "comment", ["primary", "Rechenzentrum Nord, Schrank 4", "ajouté pour les soldes", "behind HAProxy", "备用服务器", "img0"]
+)
 def test_a_changed_line_may_have_a_comment_in_any_language(comment):
     assert comment in patch_text(f"upstream shop {{\n  server a:80;  # {comment}\n  server b:80;\n}}\n", "max_fails")
 
@@ -213,3 +215,7 @@ def test_a_changed_line_may_have_a_comment_in_any_language(comment):
 @pytest.mark.parametrize("comment", ["password swordfish", "Kennwort swordfish", "admin / swordfish", "密码 swordfish", "sWoRdFiSh"])
 def test_a_word_beside_a_label_or_in_mixed_case_is_not_quoted(comment):
     assert not is_quotable(f"server a:80;  # {comment}".encode())
+
+
+def test_a_comment_may_repeat_a_name_of_its_line():
+    assert is_quotable(b"server cache01.internal:80;  # cache01") and not is_quotable(b"server cache01.internal:80;  # hunter2")

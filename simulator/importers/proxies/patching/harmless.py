@@ -70,8 +70,9 @@ _WORD = re.compile(r"""[^\s"'`,;=()\[\]{}|&!]+""")
 _PIECE = re.compile(r"[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}[A-Z]?[0-9]{0,3}|[A-Z]{1,12}[0-9]{0,3}|[a-z][0-9][a-z]")
 _NUMBER = re.compile(r"(?:[0-9]{1,3}[hm]){0,2}[0-9]{1,7}[a-zA-Z]{0,2}")
 _SMALL_VALUE = re.compile(r"true|false|on|off|auto|GET|HEAD|OPTIONS|PUT|DELETE|[0-9]{1,3}(?:\.[0-9]{1,3})?|[0-9.]{1,6}(?:ms|[smhdkKM%])")
-_NUMBERED = re.compile(r"(?:[a-z]{1,2}|web|app|api|srv|box|node|host|rack|zone|server|http)[0-9]{1,2}|[0-9]{1,3}[a-z]{1,3}", re.I)
-"""Such as web1, v2, 5xx or 16GB. Another word with a number could be a password."""
+_NUMBERED = re.compile(r"(?:[a-z]{1,3}|node|host|rack|zone|server|http)[0-9]{1,2}|[0-9]{1,3}[a-z]{1,3}", re.I)
+"""Such as web1, img0, v2, 5xx or 16GB. Another word with a number could be a password."""
+_NAME = re.compile(r"\b[a-zA-Z]{1,20}[0-9]{1,3}\b")
 _IP_ADDRESS = re.compile(r"\b[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?::[0-9]{1,5})?\b|\[[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){2,7}\]")
 _ASIDE = re.compile(r"\b[a-zA-Z]\b|\b20[0-9]{2}\b|\b[A-Z]{2,5}-[0-9]{1,5}\b")
 """What prose may have besides words: a single letter, a year or a ticket."""
@@ -93,9 +94,11 @@ def is_harmless(line: bytes) -> bool:
 
 
 def is_quotable(line: bytes) -> bool:
-    """Whether a patch may have this line if it cannot do without it. It may also have a comment of plain words and small numbers."""
+    """Whether a patch may have this line if it cannot do without it. Its comment may have plain words, small numbers and its own names."""
     code, *comment = _split(line)
-    return _is_harmless_code(code) and all(map(_is_prose, comment))
+    names = set(_NAME.findall(code))
+    rest = (_NAME.sub(lambda found: "" if found[0] in names else found[0], text) for text in comment)
+    return _is_harmless_code(code) and all(map(_is_prose, rest))
 
 
 def _split(line: bytes) -> list[str]:

@@ -12,6 +12,8 @@ from itertools import takewhile
 from typing import NamedTuple
 
 CONTEXT = 3
+_EMPTY_BLOB = b"e69de29"
+"""Git's name of an empty file, which has no hunk."""
 _LINES_MATCHED_EXACTLY = 3000
 """Among more lines, frequent ones are skipped at first, since the time grows with the square of their number."""
 
@@ -47,6 +49,21 @@ def write_diff(name: str, before: bytes, after: bytes) -> bytes:
     """The diff of a file that has no secrets, for `patch -p1` and `git apply`. Empty if nothing changes."""
     old = split_lines(before)
     return write_hunks(name, old, find_changes(old, split_lines(after)), lambda _line: True)
+
+
+def write_file_diff(name: str, before: bytes | None, after: bytes | None) -> bytes:
+    """Like `write_diff`, with the header that Git needs to create or remove a file. None stands for no file."""
+    if before == after:
+        return b""
+    old, new = (_quote(f"{side}/{name}") for side in "ab")
+    header = b"diff --git %s %s\n" % tuple(b'"%s"' % path[:-1] if path.endswith(b"\t") else path for path in (old, new))
+    diff = write_diff(name, before or b"", after or b"")
+    if before is None:
+        return header + b"new file mode 100644\n" + (diff.replace(old, b"/dev/null", 1) or b"index 0000000..%s\n" % _EMPTY_BLOB)
+    if after is None:
+        removal = diff.replace(b"+++ " + new, b"+++ /dev/null", 1)
+        return header + b"deleted file mode 100644\n" + (removal or b"index %s..0000000\n" % _EMPTY_BLOB)
+    return header + diff
 
 
 def write_hunks(

@@ -56,6 +56,14 @@ class Written(NamedTuple):
     files: Files
 
 
+class Edited(NamedTuple):
+    """notes: on settings that were copied."""
+
+    before: Files
+    after: Files
+    notes: list[Phrase]
+
+
 class _Version(NamedTuple):
     """The files as the changes start from them, which may have a copy of shared settings, and the files with all changes."""
 
@@ -70,6 +78,14 @@ def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: 
     versions = Versions(target.setup)
     written = Patcher([target], make_relative(name), versions, versions.originals).write()
     return Patch(written.diff, written.notes, Source(setup.files[MAIN]).encoding)
+
+
+def edit_settings(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup) -> Edited:
+    """Like `make_patch`, for whoever has the files anyway: nothing is quoted, so no line counts as a secret. `config` adds no servers."""
+    target = Target(document, config_of(config), follow_scenario(setup, document))
+    versions = Versions(target.setup)
+    version, notes = Patcher([target], "", versions, versions.originals).change_files()
+    return Edited(versions.originals, version.whole, notes)
 
 
 def follow_scenario(setup: ProxySetup, document: ScenarioDocument) -> ProxySetup:
@@ -107,7 +123,7 @@ class Patcher:
 
     def write(self) -> Written:
         """The diff and notes on it. Raises Mistake."""
-        version, notes = self._change_files()
+        version, notes = self.change_files()
         if version.whole == self._files:
             raise Mistake("file", N_("This fix changes nothing in the proxy's configuration, so there is no patch."))
         without = self._edit_files(version.targets, version.base, adds_servers=False)
@@ -128,12 +144,7 @@ class Patcher:
             raise Mistake("file", UNVERIFIED)
         return written
 
-    def _derive_all(self, files: Files) -> dict[str, object]:
-        configuration = self._versions.parse(files)
-        setups = (ProxySetup(self._setup.product, configuration, selection) for selection in survey_pools(configuration).used)
-        return {setup.upstream: derive_settings(setup) for setup in setups}
-
-    def _change_files(self) -> tuple[_Version, list[Phrase]]:
+    def change_files(self) -> tuple[_Version, list[Phrase]]:
         """The files with the wanted options for this upstream and the old ones for all others, and notes on that. Raises Mistake."""
         version = _Version(self._targets, self._files, self._edit_files(self._targets, self._files))
         other = self._find_harmed(version.whole)
@@ -143,6 +154,11 @@ class Patcher:
         if unshared is None:
             raise Mistake("file", Phrase(_SHARED, name=shortened(other)))
         return unshared, [Phrase(_COPIED, name=shortened(other))]
+
+    def _derive_all(self, files: Files) -> dict[str, object]:
+        configuration = self._versions.parse(files)
+        setups = (ProxySetup(self._setup.product, configuration, selection) for selection in survey_pools(configuration).used)
+        return {setup.upstream: derive_settings(setup) for setup in setups}
 
     def _edit_files(self, targets: Sequence[Target], files: Files, adds_servers: bool = True) -> Files:
         return apply_plans(self._setup.product, list(make_plans(targets, adds_servers)), files)

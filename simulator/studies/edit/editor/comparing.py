@@ -9,6 +9,7 @@ from simulator.studies.edit.baseline import Baseline
 from simulator.studies.edit.cells import Cell
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.editor.bodies import read_conditions, read_log, read_version
+from simulator.studies.edit.editor.marks import describe_marks
 from simulator.studies.edit.editor.session import Allowance, Body, Replies, Session
 from simulator.studies.edit.opening import list_loads
 from simulator.studies.edit.variants import Variant
@@ -33,20 +34,26 @@ def open_base(session: Session, body: Body) -> Replies:
 
 
 def compare_edit(session: Session, body: Body) -> Replies:
-    """body: {"files": {path: text}}. Replies with {"result"} after each stage, and within one as its rows fill in."""
+    """body: {"files": {path: text}}. Replies with {"result"} after each stage, and within one as its rows fill in. Then marks and notes."""
     if session.baseline is None:
         raise Mistake("", N_("Open a configuration first."), status=409)
     session.drop_old_cells()
     comparison = session.comparison = Comparison(session.baseline, read_version(body), session.outcomes, session.base)
     yield from _report_stages(session, comparison)
     yield _report(comparison)
+    yield describe_marks(comparison.edited)
+    from simulator.studies.edit.editor.notes import report_notes  # the first table need not wait for the search's modules
+
+    yield from report_notes(session, comparison)
 
 
 def warm_up(session: Session, _body: Body) -> Replies:
     """Load the code and the kernel that a first table needs, by computing a tiny one. It has no replies."""
     scratch = Session(session.beat)
     for kind in ("open", "edit"):
-        for _reply in scratch.answer(kind, _WARM_UP):
+        for reply in scratch.answer(kind, _WARM_UP):
+            if reply and "marks" in reply:  # the notes would follow
+                return
             yield None
 
 

@@ -10,7 +10,8 @@ from simulator.studies.edit.baseline import Baseline
 from simulator.studies.edit.cells import Cell, Outcome, compute_cell
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.variants import Variant
-from simulator.studies.study import Beat
+from simulator.studies.fix.tasks import Task
+from simulator.studies.study import Beat, TaskResult
 
 Body = Mapping[str, object]
 Replies = Iterator[Mapping[str, object] | None]
@@ -23,6 +24,9 @@ HANDLERS = {
     "strategies": "bridge.strategies:prepare_strategies",
     "lanes": "bridge.lanes:prepare_lanes",
     "play": "playback_lanes:play_cell",
+    "note": "notes:report_note",
+    "fix": "fixing:find_fix",
+    "patch": "patches:make_patch",
 }
 """By the kind of request: a function of this package that takes the session and the body, and returns Replies."""
 KEPT_CELLS = 2000
@@ -47,6 +51,7 @@ class Session:
         self.base: Variant | None = None
         self.comparison: Comparison | None = None
         self.outcomes: dict[str, Outcome] = {}
+        self.searches: dict[str, dict[Task, TaskResult]] = {}
 
     def answer(self, kind: str, body: Body) -> Replies:
         """The replies to one request. Raises Mistake, also between them."""

@@ -18,7 +18,7 @@ from simulator.studies.fix.request import read_request
 from simulator.studies.fix.tasks import Candidate, Task
 from simulator.studies.fix.verdict.subject_texts import CandidateTexts
 from simulator.studies.stress.balancer.cells import Runner
-from simulator.studies.stress.balancer.pilots import run_setup
+from simulator.studies.stress.balancer.pilots import Setup, run_setup
 from simulator.studies.stress.balancer.plan import add_origin
 from simulator.studies.stress.balancer.runners import Runners
 from simulator.studies.stress.balancer.timing import STEPS
@@ -42,7 +42,13 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
     """See Subject."""
     details = plan["details"]
     runner = Runner.from_plan(details["stress"], inputs, beat)
-    pilot = run_setup(document, details["stress"], runner, inputs)
+    setup = complete_setup(document, plan, run_setup(document, details["stress"], runner, inputs), inputs)
+    return Performed(setup, runner.events, runner.requests)
+
+
+def complete_setup(document: ScenarioDocument, plan: BalancerPlan, pilot: Setup, inputs: Inputs) -> BalancerSetup:
+    """The tests and the menu. It runs nothing."""
+    details = plan["details"]
     setup = build_setup(document, details, pilot, inputs)
     setup["tests"] += list_ranged(details, setup)
     if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
@@ -51,7 +57,7 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
         setup["menu"] = offers.menu
         setup["details"]["permissions"] = sorted(offers.permissions)
         setup["details"]["withheld"] = [kept(sentence) for sentence in offers.withheld]
-    return Performed(setup, runner.events, runner.requests)
+    return setup
 
 
 def measure(document: ScenarioDocument, plan: BalancerPlan, setup: BalancerSetup, task: Task, inputs: Inputs, beat: Beat) -> Performed:
