@@ -48,11 +48,11 @@ compare_new.html    GET /compare/new/?scenario=<key>, ?system=<key> or ?recordin
 recordings.html     GET /recordings/
     recordings  [RECORDING, ...]
     page_data   {"who", "socket", "recordings": [...], "upload_bytes_at_most": int, "formats": [...],
-                 "format_titles": {key of a format: what people call it}, "strategies": {name: title}, "scenarios": [{"key", "title"}],
+                 "format_titles": {key of a format: what people call it}, "strategies": {name: title},
                  "urls": {"preview": "/api/recordings/preview/", "recordings": "/api/recordings/"}}
     The file stays in the browser: it is posted to `preview` (multipart: file, mapping as JSON text, optional)
     as often as the mapping is changed, and at last to `recordings` (file, mapping, name). Both take `servers`, too:
-    how many answer the requests of the log today, and `workers`, `strategy`, `proxy_config` and `upstream`.
+    how many answer the requests of the log today, and `workers` and `strategy`.
 
 recording.html      GET /recordings/<key>/
     recording   RECORDING
@@ -103,7 +103,6 @@ from simulator.custom_systems import folder
 from simulator.runs import Mistake, access
 from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.privacy.proxy_names import copy_document
-from simulator.runs.privacy.redaction import redact
 from simulator.runs.recordings.storage import formats_of_logs
 from simulator.runs.runs.creation import create_run
 from simulator.scenarios.stories import inherited_texts
@@ -114,7 +113,7 @@ from simulator.stage.system_modules import system_file
 from simulator.runs.models import Comparison, Scenario
 from simulator.runs.my_work.listing import mark_opened
 from simulator.stage.systems import strategy_titles
-from simulator.rendering.told import in_language, told_each
+from simulator.rendering.told import told_each
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json
@@ -130,7 +129,6 @@ from simulator.web.system_modules import system_module
 from simulator.web.who import remembered
 
 
-SCENARIOS_SHOWN = 200
 FORMATS = ["csv", "jsonl", "combined", "gz"]
 IN_PLACE = "Distviz-In-Place"
 """The header of a script that shows the answer in place of the page that is open (static/distviz/lib/run_form.js)."""
@@ -268,7 +266,7 @@ def recordings(request: HttpRequest):
     return render(request, "recordings.html", {
         "recordings": rows,
         "page_data": data_of(request, recordings=rows, upload_bytes_at_most=who.budget.upload_bytes, formats=FORMATS,
-                             format_titles=formats_of_logs(), strategies=told_each(strategy_titles()), scenarios=_traffic_choices(who)),
+                             format_titles=formats_of_logs(), strategies=told_each(strategy_titles())),
     })
 
 
@@ -312,9 +310,3 @@ def data_of(request: HttpRequest, **more) -> dict:
     urls["preview"] = f"{urls['recordings']}preview/"
     urls["check"] = f"{urls['scenarios']}check/"
     return {"who": describe(request), "socket": "/ws/", "urls": urls, **more}
-
-
-def _traffic_choices(who) -> list[dict]:
-    """The load balancer scenarios that can supply the traffic for a proxy configuration, one's own and others' before the built-in ones."""
-    rows = access.visible(who, Scenario.objects.filter(document__system="load_balancer").order_by("builtin", "-created"))
-    return [{"key": row.key, "title": redact(in_language(row.document["title"]), row, who)} for row in rows[:SCENARIOS_SHOWN]]

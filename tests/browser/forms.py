@@ -14,3 +14,17 @@ def post(page: Page, path: str, **body) -> dict:
 def choose(page: Page, name: str, content: bytes) -> None:
     expect(page.locator("#file")).to_be_enabled()
     page.locator("#file").set_input_files({"name": name, "mimeType": "text/plain", "buffer": content})
+
+
+def import_configuration(page: Page, content: bytes, log: bytes | None = None) -> str:
+    """Import a proxy's configuration over REST, with the log that it wrote, and return the key of the scenario."""
+    page.goto("/recordings/")
+    token = page.locator("input[name=csrfmiddlewaretoken]").first.get_attribute("value")
+    configuration = {"name": "proxy.conf", "mimeType": "text/plain", "buffer": content}
+    route, files, key = "/api/recordings/proxy-config/", {"file": configuration}, "key"
+    if log:
+        files = {"file": {"name": "access.log", "mimeType": "text/plain", "buffer": log}, "proxy_config": configuration}
+        route, key = "/api/recordings/", "scenario"
+    answer = page.request.post(route, multipart=files, headers={"X-CSRFToken": token})
+    assert answer.ok, answer.text()
+    return answer.json()[key]

@@ -1,4 +1,4 @@
-"""A proxy configuration and its access log go in; a comparison and the lines to change come out."""
+"""A configuration and its log lead from the import page to the editor, and on to a stress test, the lines to change and the stage."""
 
 import re
 
@@ -6,33 +6,51 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.forms import choose
-from tests.browser.layout import WIDTH
-from tests.web.proxy_files import HAPROXY, SECRET, TWO_UPSTREAMS, access_log
+from tests.browser.forms import choose, post
+from tests.studies.edit.comparing import SHOP, write_log
+from tests.web.proxy_files import SECRET, TWO_UPSTREAMS, access_log
 
-pytestmark = pytest.mark.proof
+pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("no_autoplay")]
+
+TABLE_MS = 120_000
+LONG_FOLDER = "sites-" + "é" * 60
+"""Its paths do not fit a tar header."""
 
 
-@pytest.mark.usefixtures("no_autoplay")
+def wait_for_table(page):
+    expect(page.locator(".edit-verdict:not(.is-outdated)")).to_be_visible(timeout=TABLE_MS)
+
+
+def compare_strategies(page):
+    """The stress test that the button opens. It is cancelled, since only its scenario matters here."""
+    page.get_by_role("button", name="Compare strategies").click()
+    page.wait_for_url(re.compile("/experiments/"), timeout=TABLE_MS)
+    key = page.url.split("/")[4]
+    post(page, f"/api/experiments/{key}/cancel/")
+    return page.request.get(f"/api/stress-tests/{key}/").json()
+
+
+def list_own(page, noun):
+    return [row for row in page.request.get(f"/api/{noun}/?limit=200").json()["results"] if row["mine"]]
+
+
 def test_configuration_and_log_to_changed_lines(page):
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto("/recordings/")
     choose(page, "access.log", access_log())
     expect(page.get_by_label("Current number of servers")).to_have_attribute("placeholder", "4 (from the log)")
-    expect(page.get_by_label("Current strategy")).to_be_visible()
+    with page.expect_response("**/preview/"):
+        page.get_by_label("Workers per server").fill("1")
     choose(page, "nginx.conf", TWO_UPSTREAMS.encode())
-    expect(page.get_by_role("region", name="Pools").get_by_role("rowheader").first).to_have_text("shop")
-    expect(page.get_by_role("button", name="Import", exact=True)).to_be_enabled()
-    page.get_by_label("Pools to test").select_option("shop")
-    expect(page.get_by_role("region", name="Pools").get_by_role("rowheader")).to_have_text(["shop"])
-    page.locator(".proxy-panel summary").click()
-    expect(page.get_by_role("row", name=re.compile(r"proxy_read_timeout 7s.* used"))).to_be_visible()
-    expect(page.get_by_label("Current strategy")).to_be_hidden()
-    expect(page.get_by_text("server capacities are examples")).to_be_hidden()
-    page.get_by_label("Workers per server").fill("1")
-    page.get_by_role("button", name="Import", exact=True).click()
+    page.wait_for_url("**/test/")
+    wait_for_table(page)
+    expect(page.get_by_role("button", name="Compare strategies")).to_have_attribute("title", re.compile("private"))
+    assert list_own(page, "recordings") == []
 
-    page.wait_for_url(re.compile("/scenarios/"))
+    config = compare_strategies(page)["document"]["config"]
+    assert {group["slots"] for group in config["servers"]} == {1}
+    assert config["arrivals"]["recording"] in [row["key"] for row in list_own(page, "recordings") if row["visibility"] == "private"]
+    page.goto(list_own(page, "scenarios")[0]["url"])
     page.locator(".import-report summary").click()
     expect(page.get_by_role("row", name=re.compile(r"proxy_read_timeout 7s.* used"))).to_be_visible()
     assert SECRET not in page.content()
@@ -51,14 +69,23 @@ def test_configuration_and_log_to_changed_lines(page):
     assert page.evaluate("navigator.clipboard.readText()").strip() == "least_conn;"
 
 
-def test_configuration_with_the_traffic_of_a_scenario_on_a_phone(page):
-    page.set_viewport_size({"width": 390, "height": 844})
+def test_an_edit_of_a_folder_opens_on_the_stage_with_its_log(page, tmp_path):
+    (tmp_path / LONG_FOLDER).mkdir()
+    (tmp_path / LONG_FOLDER / "shop.conf").write_text(SHOP)
+    (tmp_path / "nginx.conf").write_text(f"events {{}}\nhttp {{ include {LONG_FOLDER}/*.conf; }}\n", encoding="utf-8")
+    (tmp_path / "access.csv").write_bytes(write_log(1000))
     page.goto("/recordings/")
-    choose(page, "haproxy.cfg", HAPROXY.encode())
-    expect(page.get_by_role("heading", name="HAProxy configuration")).to_be_visible()
-    page.get_by_label("Traffic", exact=True).select_option("crash-at-the-peak")
-    assert page.evaluate(WIDTH) == 390
-    page.get_by_role("button", name="Create a scenario").click()
-    page.wait_for_url(re.compile("/scenarios/"))
-    scenario = page.request.get(page.url.replace("/scenarios/", "/api/scenarios/")).json()
-    assert scenario["proxy"]["product"] == "haproxy" and "crash" in [action["kind"] for action in scenario["actions"]]
+    page.get_by_label("Choose a folder").set_input_files(tmp_path)
+    wait_for_table(page)
+    page.get_by_role("tab", name="shop.conf").click()
+    page.locator(".cm-line", has_text="upstream shop").click()
+    page.keyboard.press("End")
+    page.keyboard.insert_text(" least_conn;")
+    expect(page.locator(".edit-cell")).to_contain_text("Edited", timeout=TABLE_MS)
+    page.get_by_role("button", name="Open the stage").click()
+
+    page.wait_for_url(re.compile(r"/compare/[0-9a-f-]{36}/\?t=\d"), timeout=TABLE_MS)
+    runs = wait_until_done(page, f"/api/comparisons/{run_id(page)}/")["runs"]
+    assert [run["lane_title"] for run in runs] == ["Original", "Edited"]
+    page.goto("/runs/")
+    expect(page.locator("main")).to_contain_text("access.csv")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.forms import choose
+from tests.browser.forms import choose, import_configuration
 from tests.browser.layout import WIDTH
 from tests.importers.logs.verdicts import IN_STEP, NO_PREDICTION
 from tests.web.proxy_files import HAPROXY, TWO_UPSTREAMS, access_log
@@ -30,9 +30,7 @@ def test_on_a_phone_the_calibration_comes_first_and_row_conditions_have_examples
 
 
 def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
-    page.goto("/recordings/")
-    choose(page, "haproxy.cfg", HAPROXY.encode())
-    page.get_by_role("button", name="Create a scenario").click()
+    page.goto(f"/scenarios/{import_configuration(page, HAPROXY.encode())}/")
     steps = page.get_by_role("navigation", name="Next steps")
     expect(steps.get_by_role("link")).to_have_text(["Compare strategies", "How many servers are needed?"])
     assert top(steps) < top(page.get_by_role("button", name="Delete this scenario"))
@@ -43,11 +41,7 @@ def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
 
 @pytest.mark.usefixtures("no_autoplay")
 def test_the_logged_latencies_line_up_with_the_prediction(page):
-    page.goto("/recordings/")
-    choose(page, "access.log", access_log())
-    choose(page, "nginx.conf", TWO_UPSTREAMS.encode())
-    expect(page.get_by_role("region", name="Pools")).to_be_visible()
-    page.get_by_role("button", name="Import", exact=True).click()
+    page.goto(f"/scenarios/{import_configuration(page, TWO_UPSTREAMS.encode(), access_log())}/")
     page.locator(".setup-bar").get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url(re.compile("/runs/"))
     wait_until_done(page, f"/api/runs/{run_id(page)}/")

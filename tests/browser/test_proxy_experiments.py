@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import run_id, wait_until_done
+from tests.browser.forms import import_configuration
 from tests.web.proxy_files import NGINX
 
 pytestmark = pytest.mark.proof
@@ -16,10 +17,7 @@ INEXACT = "lines differ from the simulation"
 
 @pytest.fixture
 def scenario(page: Page) -> str:
-    page.goto("/recordings/")
-    token = page.locator("input[name=csrfmiddlewaretoken]").first.input_value()
-    upload = {"file": {"name": "nginx.conf", "mimeType": "text/plain", "buffer": WEIGHTED.encode()}}
-    return page.request.post("/api/recordings/proxy-config/", headers={"X-CSRFToken": token}, multipart=upload).json()["key"]
+    return import_configuration(page, WEIGHTED.encode())
 
 
 def finished(page: Page) -> dict:

@@ -7,7 +7,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from simulator.studies.stress.balancer.pool import describe_pool
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.forms import choose, post
+from tests.browser.forms import choose, import_configuration, post
 from tests.studies.questions import single
 from tests.web.proxy_files import HAPROXY, access_log
 
@@ -86,8 +86,6 @@ def test_it_is_the_next_step_after_importing_a_log(page):
 
 
 def test_it_is_the_next_step_after_importing_a_proxy_configuration(page):
-    page.goto("/recordings/")
-    choose(page, "haproxy.cfg", HAPROXY.encode())
-    find_button(page, "Create a scenario").click()
+    page.goto(f"/scenarios/{import_configuration(page, HAPROXY.encode())}/")
     expect(page.locator("#form form")).to_be_visible()  # the script has started
     assert start_with(find_button(page))["document"]["proxy"]["product"] == "haproxy"

@@ -56,10 +56,10 @@ SHOWN = {
     "course/lesson/page.js": {"course", "lib", "vendor"},
     "course/overview.js": {"course", "lib"},
     "course/site_stage.js": {"course", "lib", "sharing", "trace", "vendor"},
-    "editor/page.js": {"controls", "editor", "lib", "marks", "player", "recordings", "setup", "stress", "trace", "vendor"},
+    "editor/page.js": {"controls", "editor", "lib", "marks", "player", "setup", "stress", "trace", "vendor"},
     "gallery/gallery.js": CARDS,
     "home/choose.js": {"home", "lib"},
-    "home/home.js": {"editor", "home", "lib", "marks", "player", "recordings", "stress", "trace", "vendor"},
+    "home/home.js": {"editor", "home", "lib", "marks", "player", "stress", "trace", "vendor"},
     "hunt/hunt.js": {"hunt", "lib"},
     "my_work/my_work.js": CARDS | {"controls", "my_work"},
     "my_work/open_link.js": {"lib", "my_work", "vendor"},
@@ -67,13 +67,13 @@ SHOWN = {
     "site/choice_page.js": {"home", "lib", "site"},
     "site/draw_page.js": SITE_STAGE,
     "site/form_page.js": {"lib", "site", "vendor"},
-    "site/home_page.js": {"editor", "home", "lib", "marks", "player", "recordings", "sharing", "site", "stress", "trace", "vendor"},
+    "site/home_page.js": {"editor", "home", "lib", "marks", "player", "sharing", "site", "stress", "trace", "vendor"},
     "site/recorded_page.js": SITE_STAGE,
     "site/run_page.js": SITE_STAGE,
     "site/stress_page.js": {"controls", "lib", "site", "stress", "vendor"},
     "site/work_page.js": CARDS | {"controls", "course", "my_work", "programs", "site"},
     "results/run_list.js": {"controls", "lib", "results", "vendor"},
-    "recordings/recordings.js": {"controls", "lib", "recordings", "stress", "vendor"},
+    "recordings/recordings.js": {"controls", "editor", "lib", "recordings", "vendor"},
     "recordings/recording.js": CARDS | {"recordings", "stress"},
     "sharing/pictures.js": {"controls", "lib", "marks", "sharing", "trace", "vendor"},
     "setup/scenario.js": FORM | {"gallery", "recordings", "stress"},
@@ -83,7 +83,7 @@ SHOWN = {
     "experiment/question.js": {"controls", "experiment", "lib", "results", "vendor"},
     "experiment/repeats.js": {"experiment", "lib", "results", "vendor"},
     "stress/page.js": {"controls", "lib", "stress", "vendor"},
-    "fix/page.js": {"controls", "fix", "lib", "recordings", "stress", "vendor"},
+    "fix/page.js": {"controls", "fix", "lib", "stress", "vendor"},
     "history/judge.js": {"controls", "history", "inspector", "lib", "marks", "results", "spacetime", "stage", "trace", "vendor"},
     "systems/load_balancer/stage.js": STAGE | {"systems"},
     "stage/stage_actors.js": STAGE | {"history", "pictures"},
@@ -117,7 +117,7 @@ def test_a_page_loads_only_what_it_shows(page_module):
 @pytest.mark.parametrize("page_module", ["home/home.js", "site/home_page.js"])
 def test_home_page_loads_only_the_way_into_the_editor(page_module):
     files = loaded(OWN / "main.js", OWN / page_module)
-    assert {file.name for file in files if file.parent.name in ("editor", "recordings")} == {"arrivals.js", "handover.js", "folder.js"}
+    assert {file.name for file in files if file.parent.name == "editor"} == {"arrivals.js", "handover.js"}
 
 
 def stage_files(key: str, dynamic: bool, editable: bool = False) -> list[Path]:

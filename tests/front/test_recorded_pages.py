@@ -5,7 +5,7 @@ from django.contrib.auth import get_user_model
 
 from simulator.runs.models import Scenario
 from tests.studies.questions import single
-from tests.web.proxy_files import NGINX, access_log
+from tests.web.proxy_files import access_log
 
 pytestmark = pytest.mark.slow
 
@@ -60,9 +60,6 @@ def test_imports_and_checker(visitor):
     visitor.open("/recordings/")
     visitor.upload("input[type=file]", "access.log", access_log(300).decode())
     try_out(visitor, 3, 4)
-    visitor.open("/recordings/")
-    visitor.upload("input[type=file]", "nginx.conf", NGINX)
-    try_out(visitor, 2, 2)
     visitor.assert_as_recorded()
 
 

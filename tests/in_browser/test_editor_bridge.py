@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from simulator.browser_engine.links import decoded
 from simulator.scenarios.mistake import Mistake
 from tests.in_browser.native import Worker
 from tests.in_browser.test_stress_routes import finish
@@ -41,3 +42,15 @@ def test_a_link_cannot_hash_the_logs_addresses():
     with pytest.raises(Mistake) as refusal:
         Editor(SHOP, HASHED, write_log(), is_link=True, tests=["crash"]).compare_strategies()
     assert refusal.value.status == 409
+
+
+@pytest.mark.parametrize("log", [None, write_log(1000)], ids=["example", "log"])
+def test_the_lanes_of_a_link_have_their_own_servers_and_faults(log):
+    editor = Editor(SHOP, SHOP.replace("    server 10.0.1.1:80 max_fails=0;\n", ""), log, is_link=True)
+    reply = editor.open_stage("hang", actions=[{"at_ns": 10**9, "server": 2, "fault": "slow"}], load=2)
+    link = decoded(Worker().ask("POST", "comparisons/", {"document": reply["document"], "lanes": reply["lanes"]})["id"])
+
+    lanes = [link.document(lane) for lane in (0, 1)]
+    assert [[action.target for action in lane.actions if action.at_ns == 10**9] for lane in lanes] == [["server-2"], ["server-1"]]
+    assert lanes[0].config["arrivals"] == lanes[1].config["arrivals"]
+    assert not log or lanes[0].config["arrivals"]["rate_per_s"] == pytest.approx(40, rel=0.01)

@@ -1,6 +1,6 @@
 // Files and text that are dropped or pasted anywhere on a page.
 
-import { listChosen, listDropped } from "../recordings/folder.js";
+import { listChosen, listDropped } from "../lib/folder.js";
 
 const FIELDS = "input, textarea, select, [contenteditable=true]";
 

@@ -7,7 +7,7 @@
 import { ask, backend, upload } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
-import { packFiles } from "../recordings/folder.js";
+import { packFiles } from "../lib/folder.js";
 
 const NS_PER_S = 1e9;
 

@@ -1,7 +1,7 @@
 // Sorts what the user brings into the texts of a configuration, one log, and what is left out.
 
 import { t } from "../lib/text.js";
-import { LEFT_OUT, isNamedLikeLog } from "../recordings/folder.js";
+import { LEFT_OUT, isNamedLikeLog } from "../lib/folder.js";
 
 const MAX_TEXT_BYTES = 2 << 20;
 const MAX_FILES = 500;

@@ -61,7 +61,7 @@ function Page({ first, suite, mayCreate }) {
     />
     <div class=${`stress-cards fix-cards ${result.subject === "pools" ? "has-pools" : "has-setups"}`}>
       <${Verdict} search=${search} actions=${actions} />
-      <${TrafficCard} result=${result} label=${t("Search again")} actions=${actions} />
+      <${TrafficCard} result=${result} label=${t("Search again")} actions=${actions} document=${search.document} />
       ${
         result.tests.length > 0 &&
         html`<${TableCard}

@@ -21,15 +21,14 @@ const CONDITIONS = ["path=/api/*", "server=10.0.1.*", "backend=app", "status!=40
 
 const UNKNOWN = { servers: "", workers: "", strategy: "" };
 
-/** `preview(settings)` is called a moment after a change; `keep(settings, name, name of the button)` at the end. `titles`: of formats.
- *  For `settings` and `config`, see import_state.js. */
-export function MappingForm({ look, file, config, titles, strategies, wrong, busy, preview, keep }) {
+/** `preview(settings)` is called a moment after a change; `keep(settings, name)` at the end. `titles`: of formats.
+ *  For `settings`, see import_state.js. */
+export function MappingForm({ look, file, titles, strategies, wrong, busy, preview, keep }) {
   const [mapping, setMapping] = useState(look.mapping);
   const [setup, setSetup] = useState(UNKNOWN);
   const [name, setName] = useState(file.name.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson))?(\.gz)?$/i, ""));
   const asked = useRef({ mapping: look.mapping, setup: UNKNOWN });
   const settings = { mapping, ...setup };
-  useEffect(() => void (config && setSetup((typed) => ({ ...typed, strategy: "" }))), [config]); // the configuration names the strategy
   useEffect(() => {
     asked.current = { ...asked.current, mapping: look.mapping };
     setMapping(look.mapping); // what was left open is known now
@@ -50,21 +49,20 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
   const stale = !same({ mapping, setup }, asked.current) || !same(mapping, look.mapping);
   const submit = (event) => {
     event.preventDefault();
-    keep(settings, name.trim() || file.name, event.submitter?.name);
+    keep(settings, name.trim() || file.name);
   };
   const shared = { look, mapping, change, wrongAt: (field) => wrong?.field === `mapping.${field}` && withLabels(wrong, "mapping-") };
   return html`<form class="panel stack" noValidate onSubmit=${submit} aria-labelledby="mapping-title">
     <h2 id="mapping-title">${t("Import settings")}</h2>
     <${Form} ...${shared} titles=${titles} ask=${setMapping} />
     <${Select} id="time_is" label=${t("Timestamp position")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
-    <${CurrentSetup} setup=${setup} found=${look.reading?.setup} strategies=${config ? null : strategies} wrong=${wrong}
+    <${CurrentSetup} setup=${setup} found=${look.reading?.setup} strategies=${strategies} wrong=${wrong}
       change=${(part) => setSetup({ ...setup, ...part })} />
     <${HashKey} mapping=${mapping} wrong=${shared.wrongAt("hash")} pick=${(hash) => change({ hash })} />
     <${Columns} ...${shared} />
     <${RowConditions} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
     <button type="submit" class="button primary" disabled=${busy || stale}>${t("Import")}</button>
-    <button type="submit" id="import-stress" name="stress" hidden></button>
     ${stale && !wrong && html`<p class="field-help" role="status">${t("Re-reading the file with these columns…")}</p>`}
   </form>`;
 }

@@ -1,5 +1,5 @@
 // The import form's questions about the setup that wrote a log.
-// An empty field shows what the log or the configuration indicates.
+// An empty field shows what the log indicates.
 
 import { withLabels } from "../controls/field_names.js";
 import { html } from "../lib/html.js";
@@ -30,7 +30,7 @@ const usesAddress = (hash) => !/uri|path/.test(hash);
 
 /**
  * `setup`: {servers, workers, strategy} as typed. `found`: the same as fitted.
- * `strategies`: {name: title}, null with a configuration.
+ * `strategies`: {name: title}.
  */
 export function CurrentSetup({ setup, found, strategies, wrong, change }) {
   const workers = [...new Set(found?.groups?.map((group) => group.workers))].sort((a, b) => a - b);
@@ -53,7 +53,7 @@ export function CurrentSetup({ setup, found, strategies, wrong, change }) {
     ${wrong?.field === name && html`<p class="field-error" role="alert">${withLabels(wrong, "mapping-")}</p>`}
     <p class="field-help" id="mapping-${name}-help">${help}</p>
   </div>`;
-  const guess = !setup.strategy && strategies?.[found?.strategy];
+  const guess = !setup.strategy && strategies[found?.strategy];
   return html`
     ${count(
       "servers",
@@ -71,34 +71,31 @@ export function CurrentSetup({ setup, found, strategies, wrong, change }) {
             "How many requests one server processes concurrently: its worker processes or threads.",
           ),
     )}
-    ${
-      strategies &&
-      html`<div class="field">
-        <label for="mapping-strategy">${t("Current strategy")}</label>
-        <select
-          class="select"
-          id="mapping-strategy"
-          onChange=${(event) => change({ strategy: event.target.value })}
-        >
-          <option value="" selected=${!setup.strategy}>
-            ${prefilled(guess, found?.strategy_from)}
-          </option>
-          ${Object.entries(strategies).map(
-            ([name, title]) =>
-              html`<option key=${name} value=${name} selected=${name === setup.strategy}>
-                ${title}
-              </option>`,
-          )}
-        </select>
-      </div>`
-    }
+    <div class="field">
+      <label for="mapping-strategy">${t("Current strategy")}</label>
+      <select
+        class="select"
+        id="mapping-strategy"
+        onChange=${(event) => change({ strategy: event.target.value })}
+      >
+        <option value="" selected=${!setup.strategy}>
+          ${prefilled(guess, found?.strategy_from)}
+        </option>
+        ${Object.entries(strategies).map(
+          ([name, title]) =>
+            html`<option key=${name} value=${name} selected=${name === setup.strategy}>
+              ${title}
+            </option>`,
+        )}
+      </select>
+    </div>
   `;
 }
 
 /** What an empty field stands for. `origin`: see Fitted in scenarios/recordings/fitted.py. */
 function prefilled(value, origin) {
   if (!value) return t("unknown");
-  if (origin === "given") return t("{value} (from the configuration)", { value });
+  if (origin === "given") return String(value);
   return origin === "log"
     ? t("{value} (from the log)", { value })
     : t("{value} (a guess)", { value });

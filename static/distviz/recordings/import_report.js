@@ -17,10 +17,9 @@ export function ImportReport({
   rows,
   title = t("Import report"),
   titles = [t("Field"), t("Where")],
-  open = false,
 }) {
   if (!rows?.length) return null;
-  return html`<details class="reading-note import-report" open=${open}>
+  return html`<details class="reading-note import-report">
     <summary>${title} <${Counts} rows=${rows} /></summary>
     <div class="table-wrap" tabindex="0" role="region" aria-label=${title}>
       <table class="table directives">

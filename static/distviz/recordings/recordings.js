@@ -1,4 +1,4 @@
-// The import page: choose a log, a proxy configuration or both, check how they are read, and save them.
+// The import page: choose a log, check how it is read, and save it.
 
 import { html, render, useMemo, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
@@ -7,14 +7,12 @@ import { ago } from "../controls/relative_time.js";
 import { Busy, Refusal, useTask } from "../controls/progress_button.js";
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
-import { startStressTest } from "../stress/start.js";
-import { FileButtons, useFolderDrop } from "./file_choice.js";
-import { nameFiles } from "./folder.js";
+import { FileButtons, useFolderDrop } from "../controls/file_choice.js";
+import { nameFiles } from "../lib/folder.js";
 import { ImportState } from "./import_state.js";
 import { TraceFields, isAtTraceField } from "./trace_fields.js";
 
 const LogPanel = new LazyModule(() => import("./log_panel.js")).component("LogPanel");
-const ProxyPanel = new LazyModule(() => import("./proxy_panel.js")).component("ProxyPanel");
 
 function sized(bytes) {
   if (bytes < 1e3) return `${bytes} B`;
@@ -24,7 +22,7 @@ function sized(bytes) {
 
 function Import({ data }) {
   const state = useMemo(() => new ImportState(data.urls), []);
-  const [log, config] = [state.log.value, state.config.value];
+  const log = state.log.value;
   const [wrong, setWrong] = useState(null);
   const [task, start] = useTask();
   const guarded = (label, work) => start(label, async (tools) => {
@@ -43,53 +41,40 @@ function Import({ data }) {
     const large = all.find(({ file }) => file.size > data.upload_bytes_at_most)?.file;
     if (large) return setWrong({ field: "file", message: t("{name} is too large. The upload limit is {size}.", { name: large.name, size: sized(data.upload_bytes_at_most) }) });
     LogPanel.load();
-    reading({ name: nameFiles(all) }, (tools) => state.addAll(all, tools));
+    reading({ name: nameFiles(all) }, (tools) => state.add(all, tools));
   };
-  const importing = (name, button, work) => guarded(t("Importing {name}", { name }), async (tools) => {
-    const { key, url } = await work(tools);
-    return button === "stress" ? startStressTest({ scenario: key }) : url;
-  });
-  const files = [
-    log && { file: log.file, kind: t("Log"), remove: () => { state.log.value = null; setWrong(null); } },
-    config && { file: config.file, kind: t("Proxy configuration"), remove: () => reading(config.file, (tools) => state.readConfig(null, tools)) },
-  ].filter(Boolean);
+  const remove = () => {
+    state.log.value = null;
+    setWrong(null);
+  };
   const busy = Boolean(task);
-  const asksAboutTraces = data.who.may_create && !files.length;
+  const asksAboutTraces = data.who.may_create && !log;
   const atField = asksAboutTraces ? isAtTraceField(wrong) : log && wrong && (wrong.field.startsWith("mapping") || ["servers", "workers"].includes(wrong.field));
   return html`<div class="stack">
-    <${Drop} choose=${choose} files=${files} busy=${busy} may=${data.who.may_create} most=${data.upload_bytes_at_most}
-      next=${log && config ? t("Choose another file") : log ? t("Add a proxy configuration") : t("Add a log")} />
+    <${Drop} choose=${choose} file=${log?.file} remove=${remove} busy=${busy} may=${data.who.may_create} most=${data.upload_bytes_at_most} />
     ${wrong && !atField && html`<${Refusal} text=${wrong.message} />`}
     <${Busy} task=${task} />
     ${asksAboutTraces && html`<section class="group" aria-labelledby="trace-fields-title">
       <p id="trace-fields-title" class="small">${t("Importing traces? They rarely record these values. Enter those that you know before you choose the file.")}</p>
       <${TraceFields} facts=${state.facts} wrong=${wrong} /></section>`}
-    ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{
-      config: { ...config, report: log?.look?.proxy ?? config.report, pools: log?.look?.pools ?? config.pools }, busy, scenarios: data.scenarios,
-      change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),
-      isWaiting: Boolean(log && !log.look),
-      create: log ? null : (button) => importing(config.file.name, button, (tools) => state.importConfig(tools)) }} />`}
     ${log && html`<${Guard} key="log" View=${LogPanel} title=${t("Import settings")} given=${{
-      log, config, wrong, busy, titles: data.format_titles, strategies: data.strategies,
+      log, wrong, busy, titles: data.format_titles, strategies: data.strategies,
       preview: (settings) => reading(log.file, (tools) => state.readLog(settings, tools)),
-      keep: (settings, name, button) => importing(name, button, (tools) => state.importLog(settings, name, tools)) }} />`}
+      keep: (settings, name) => guarded(t("Importing {name}", { name }), (tools) => state.importLog(settings, name, tools)) }} />`}
   </div>`;
 }
 
-function Drop({ choose, files, next, busy, may, most }) {
+function Drop({ choose, file, remove, busy, may, most }) {
   const { over, zone } = useFolderDrop(choose);
   if (!may) return html`<p class="note">${t("Sign in to import a log.")} <a href="/accounts/login/?next=/recordings/">${t("Sign in")}</a></p>`;
-  const small = files.length > 0;
+  const small = Boolean(file);
   return html`<div class="drop ${over ? "over" : ""} ${small ? "compact" : ""}" ...${zone}>
     ${!small && html`<svg viewBox="0 0 40 40" aria-hidden="true" fill="none" stroke="currentColor" stroke-width="1.6" stroke-linecap="round" stroke-linejoin="round"><path d="M20 26V8M13 14l7-7 7 7M6 24v6a3 3 0 0 0 3 3h22a3 3 0 0 0 3-3v-6" /></svg>`}
-    ${small ? html`<ul class="drop-files">${files.map(({ file, kind, remove }) => html`<li key=${kind}>
-        <span class="tag plain">${kind}</span> <strong>${file.name}</strong> <span class="quiet-text small">${sized(file.size)}</span>
-        <button type="button" class="link-button small" disabled=${busy} aria-label=${t("Remove {name}", { name: file.name })} onClick=${remove}>${t("Remove")}</button></li>`)}</ul>`
-      : html`<strong>${t("Drop a log, a proxy configuration or both here")}</strong>`}
-    <${FileButtons} id="file" label=${small ? next : t("Choose files")} isPrimary=${!small} disabled=${busy} choose=${choose} />
+    ${small ? html`<p class="drop-file"><span class="tag plain">${t("Log")}</span> <strong>${file.name}</strong> <span class="quiet-text small">${sized(file.size)}</span>
+        <button type="button" class="link-button small" disabled=${busy} aria-label=${t("Remove {name}", { name: file.name })} onClick=${remove}>${t("Remove")}</button></p>`
+      : html`<strong>${t("Drop a log here")}</strong>`}
+    <${FileButtons} id="file" label=${small ? t("Add a proxy configuration") : t("Choose files")} isPrimary=${!small} disabled=${busy} choose=${choose} />
     ${!small && html`<p class="quiet-text small">${t("Logs from a web server, proxy, load balancer or load test, or CSV or JSON Lines files; plain text or .gz, up to {size}. The file is parsed on this server. Only request timestamps, durations, status codes and paths are stored, and a hash of client addresses only for a strategy that hashes them.", { size: sized(most) })}</p>
-    <p class="quiet-text small">${t("nginx.conf, the output of nginx -T, haproxy.cfg, Envoy YAML, a Caddyfile or Traefik's dynamic configuration sets the strategy, weights, health checks, retries and limits. Only these options are stored, never the file.")}${" "}
-      ${t("A configuration can be several files, a folder, or a zip or tar archive.")}</p>
     <p class="quiet-text small">${t("Compose files, Kubernetes manifests and traces from Jaeger, Zipkin or OpenTelemetry are converted into a diagram that you can run and edit.")}</p>`}
   </div>`;
 }

@@ -4,7 +4,7 @@
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { complete, same } from "../lib/schema.js";
-import { ProxyNote } from "../recordings/directive_report.js";
+import { ProxyNote } from "./directive_report.js";
 import { ImportReport } from "../recordings/import_report.js";
 import { ReadingNote } from "../recordings/reading_note.js";
 import { Field } from "../controls/fields.js";

@@ -60,7 +60,7 @@ function Page({ first, transport, mayCreate }) {
     />
     <div class="stress-cards">
       <${Verdict} test=${test} colourOf=${colourOf} actions=${actions} />
-      <${TrafficCard} result=${stress} label=${t("Run again")} actions=${actions} />
+      <${TrafficCard} result=${stress} label=${t("Run again")} actions=${actions} document=${test.document} />
       ${
         hasTable &&
         html`

@@ -13,10 +13,10 @@ export function trimCaveat({ caveat, missing_fact }) {
 }
 
 /**
- * result: a StressResult or FixResult. label: of the button.
+ * result: a StressResult or FixResult. label: of the button. document: the scenario.
  * actions.stateTraffic(numbers) is false if the reader cannot start anything.
  */
-export function TrafficCard({ result, label, actions }) {
+export function TrafficCard({ result, label, actions, document }) {
   const { inputs = [], missing_fact } = result;
   if (inputs.length === 0) return null;
   // Example traffic begins with its rate. A log leaves only the workers open, which its import sets.
@@ -30,7 +30,11 @@ export function TrafficCard({ result, label, actions }) {
         logged &&
         html`<p>
           ${keepUnits(t("{sentence}.", { sentence: logged.text }))}${" "}
-          <a href="/recordings/">${t("Import the log again with the real number.")}</a>
+          ${
+            document?.proxy
+              ? html`<a href="/test/">${t("Enter the real number under Traffic in Test a config.")}</a>`
+              : html`<a href="/recordings/">${t("Import the log again with the real number.")}</a>`
+          }
         </p>`
       }
     </div>

@@ -42,13 +42,13 @@ class Feature:
     def is_offered(self, interface: str) -> bool:
         """A page exports by a link to the REST route, and a study's command through Python. Neither is measured twice.
 
-        The site reads no proxy's configuration.
+        A proxy's configuration opens in the editor, which has a bench of its own.
         """
         return {
             "python": self.python is not None,
             "command": bool(self.command),
             "rest": True,
-            "page": not self.is_export,
+            "page": not self.is_export and self.route != "recordings/proxy-config/",
             "site": self.route in SITE_ROUTES and self.result != "file.html" and self.writer != "write_pools",
         }[interface]
 

@@ -128,7 +128,7 @@ class Pages:
         elif feature.route == "recordings/architecture/":
             page.wait_for_url(re.compile("/scenarios/"))
         else:
-            page.get_by_role("button", name=re.compile("^(Import|Run the stress test)$")).first.wait_for()
+            page.get_by_role("button", name="Import", exact=True).wait_for()
 
     def _watch(self, feature: Feature, path: Path) -> None:
         page, started = self._page, self._rest.start(feature, path)

@@ -30,7 +30,6 @@ RECIPES: dict[str, Callable[[Visit], bytes]] = {
     "import-compose.webp": importing.import_compose_file,
     "what-if.webp": importing.map_recovery,
     "import-logs.webp": importing.preview_log,
-    "proxy-config.webp": importing.preview_configuration,
     "predictions.webp": importing.predict_change,
     "stress-test.webp": importing.run_stress_test,
     "find-a-fix.webp": importing.find_fix,

@@ -5,7 +5,7 @@ import re
 
 from simulator.terminal.example_files import CONFIG, LOG, read_example
 from tests.browser.conftest import run_id
-from tests.browser.forms import choose
+from tests.browser.forms import choose, import_configuration
 from tests.stack import ROOT
 from tests.tools.doc_pictures.visit import Visit
 
@@ -50,18 +50,11 @@ def map_recovery(visit: Visit) -> bytes:
 
 
 def preview_log(visit: Visit) -> bytes:
-    _choose_log(visit)
+    visit.page.goto("/recordings/")
+    choose(visit.page, LOG, read_example()[LOG])
+    visit.page.locator(".calibration").wait_for()
     visit.scroll_to(visit.page.get_by_text("Add a proxy configuration", exact=True), margin=36)
     return visit.photograph()
-
-
-def preview_configuration(visit: Visit) -> bytes:
-    visit.page.goto("/recordings/")
-    choose(visit.page, CONFIG, read_example()[CONFIG])
-    visit.page.get_by_role("heading", name="NGINX configuration").wait_for()
-    visit.page.locator(".proxy-panel details").first.evaluate("(details) => (details.open = true)")
-    visit.scroll_to(visit.page.locator(".proxy-panel"), margin=12)
-    return visit.photograph(height=680)
 
 
 def predict_change(visit: Visit) -> bytes:
@@ -103,21 +96,12 @@ def import_program_run(visit: Visit) -> bytes:
     return visit.photograph()
 
 
-def _choose_log(visit: Visit) -> None:
-    visit.page.goto("/recordings/")
-    choose(visit.page, LOG, read_example()[LOG])
-    visit.page.locator(".calibration").wait_for()
-
-
 def _import_example(visit: Visit) -> str:
     """Import the files of `distviz fix --example`, and return the key of their scenario, whose page is then open."""
     visit.page.emulate_media(reduced_motion="reduce")  # no playback while the server computes
-    _choose_log(visit)
-    choose(visit.page, CONFIG, read_example()[CONFIG])
-    visit.page.locator(".proxy-panel summary").wait_for()
-    visit.press("Import")
-    visit.page.wait_for_url(re.compile("/scenarios/"))
-    return visit.page.url.split("/")[4]
+    key = import_configuration(visit.page, read_example()[CONFIG], read_example()[LOG])
+    visit.page.goto(f"/scenarios/{key}/")
+    return key
 
 
 def _run_architecture(visit: Visit, name: str, content: bytes) -> bytes:

@@ -2,10 +2,10 @@
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { ImportReport } from "./import_report.js";
+import { ImportReport } from "../recordings/import_report.js";
 
 /** `report`: see ProxySetup.report, or null. */
-export function ProxyNote({ report, title = null, open = false }) {
+export function ProxyNote({ report }) {
   if (!report) return null;
   const rows = report.directives.map((row) => ({
     ...row,
@@ -16,11 +16,9 @@ export function ProxyNote({ report, title = null, open = false }) {
   return html`<${ImportReport}
     rows=${rows}
     titles=${[t("Directive"), t("Line")]}
-    open=${open}
-    title=${
-      title ??
-      t("Load balancer imported from a configuration ({product})", { product: report.product_name })
-    }
+    title=${t("Load balancer imported from a configuration ({product})", {
+      product: report.product_name,
+    })}
   />`;
 }
 

@@ -1,9 +1,9 @@
 // Choosing or dropping files and folders, on the import page and for a patch.
 
-import { useDrop } from "../controls/file_drop.js";
+import { useDrop } from "./file_drop.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { listChosen, listDropped } from "./folder.js";
+import { listChosen, listDropped } from "../lib/folder.js";
 
 /** {over, zone}, as of `useDrop`. choose([{path, file}]). */
 export function useFolderDrop(choose) {
