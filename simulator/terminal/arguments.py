@@ -97,9 +97,9 @@ def workers(options: Mapping[str, object]) -> tuple[int | None, str | None, str 
     return None, str(server), str(token or os.environ.get(TOKEN_VARIABLE, "")) or None
 
 
-def add_output(parser: ArgumentParser, purpose: str) -> None:
+def add_output(parser: ArgumentParser, purpose: str, is_repeatable: bool = False) -> None:
     """Let the command take --output FILE and --force."""
-    parser.add_argument("-o", "--output", metavar="FILE", help=purpose)
+    parser.add_argument("-o", "--output", action="append" if is_repeatable else "store", metavar="FILE", help=purpose)
     parser.add_argument("--force", action="store_true", help="replace that file if it exists")
 
 
@@ -119,6 +119,12 @@ def output_path(options: Mapping[str, object], name: str = "output", suffixes: S
     if suffixes and path.suffix.lower() not in suffixes:
         raise CommandError(f"{flag} must end in {', '.join(suffixes[:-1])} or {suffixes[-1]}.")
     return path
+
+
+def output_paths(options: Mapping[str, object], suffixes: Sequence[str]) -> list[Path]:
+    """The same for an --output that may be repeated. `call_command` may pass a single name."""
+    names = options["output"] if isinstance(options["output"], list) else [options["output"]]
+    return [path for name in names if (path := output_path({**options, "output": name}, suffixes=suffixes))]
 
 
 def texts(options: Mapping[str, object], name: str) -> list[str]:

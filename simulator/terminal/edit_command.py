@@ -4,11 +4,14 @@ import json
 from collections.abc import Mapping
 from typing import cast
 
+from simulator.python_api.edit_results import SUFFIXES
 from simulator.python_api.edits import compare_files
 from simulator.python_api.suite_requests import Json, build_request
 from simulator.scenarios.checked import loaded
+from simulator.terminal.arguments import output_paths
 from simulator.terminal.command import CommandError, TerminalCommand
-from simulator.terminal.suite_options import NOT_PASSED, SuiteArguments, read_suite
+from simulator.terminal.edit_report import fit_report
+from simulator.terminal.suite_options import NOT_PASSED, SuiteArguments, fit_screen, is_brief, read_suite
 
 _SET_BY_FILES = "the two configurations are compared as they are. Make the change in the edited one."
 _ONE_STRATEGY = "each version is tested with its own strategy."
@@ -26,7 +29,10 @@ _REFUSED = {
     "systems": ("--systems", _ONE_STRATEGY),
     "measure": ("--measure", "the versions are compared by the requests that fail or are late."),
     "open": ("--open", 'to see an edit in the browser, start distviz and choose "Test a config".'),
-    "server": ("--server", "the comparison runs on this machine. A server offers it as POST /api/edits/."),
+    "server": (
+        "--server",
+        "the comparison runs on this machine. To use a server, POST the files to /api/recordings/proxy-config/stress-test/.",
+    ),
     "token": ("--token", "the comparison runs on this machine."),
 }
 """The other options of `stress`, each with its name and the reason."""
@@ -37,11 +43,18 @@ def compare_with_base(command: TerminalCommand) -> None:
     options = command.options
     _check_options(options)
     suite = read_suite(options)
+    paths = output_paths(options, SUFFIXES)
     edited, base, log = str(options["proxy_config"]), str(options["base"]), cast(str | None, options["recording"])
     with command.start(), command.forking():
         progress = command.progress.step("Testing")
         found = compare_files(edited, base, log, _build_request(options, suite), suite["params"], suite["jobs"], progress)
-    command.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False) if options["json"] else found.result.headline)
+    if options["json"]:
+        command.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False))
+    else:
+        command.stdout.write(fit_report(fit_screen(command.screen), found.result, is_brief(options, "pools")).render())
+    for path in paths:
+        found.save(path)
+        command.say(f"Saved the results as {path}.")
     command.exit_with(0 if found.ok else NOT_PASSED)
 
 

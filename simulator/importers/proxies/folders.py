@@ -45,9 +45,9 @@ _ENVOY_SERVER = re.compile(r"""(?mi)^[^#\n]{0,80}?\b(?:ads|api_?config_?source)[
 _TRAEFIK_SECTION = re.compile(r"""(?mi)^(?:[ \t]*\[+|\{\s*)?["']?(?:http|tcp|entryPoints)["']?[ \t]*[:.\]]""")
 
 
-def read_folder(folder: Path) -> dict[str, bytes]:
-    """The files for `parse_files`, whose root is `folder`. Raises Mistake."""
-    files: dict[str, bytes] = {}
+def read_folder(folder: Path, copied: Mapping[str, bytes] | None = None) -> dict[str, bytes]:
+    """The files for `parse_files`, whose root is `folder`. copied: its files, if it is below UPLOAD. Raises Mistake."""
+    files = dict(copied or {})
     joined = _join_top_files(IncludedFiles(folder, files))
     return {MAIN: joined, **files}
 

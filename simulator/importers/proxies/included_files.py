@@ -21,7 +21,7 @@ MAX_FILES = 2000
 MAX_EXPANDED = 2 * MAX_BYTES
 MAX_COMPARISONS = 500_000
 UPLOAD = Path("/<upload>")
-"""The root of uploaded files. It is no folder on the disk."""
+"""The root of uploaded files. It is no folder on the disk. A root below it is the copy of the folder whose path follows."""
 FOLDER_MARK = ".folder"
 """An empty file that stands for a folder of an archive, since an empty conf.d hides nothing."""
 BACKUP = re.compile(r"(?:~|\.(?:bak|backup|old|orig|rej|save|swp|default|disabled|example|sample|dpkg-\w+|rpm\w+|patch|diff|md|log))$")
@@ -31,19 +31,21 @@ _INCLUDE = re.compile(r"""#.*|\b(?:include|import)[ \t]++["']?([^\s;"']++)""")
 
 
 class IncludedFiles:
-    """A file is taken from `contents`, or else read and added to them. The disk is not touched if `root` is None or UPLOAD."""
+    """A file is taken from `contents`, or else read and added to them. The disk is not touched if `root` is None or in UPLOAD."""
 
     def __init__(self, root: Path | None, contents: dict[str, bytes]) -> None:
         self.root = posixpath.abspath(root) if root else ""
-        self._is_upload = root == UPLOAD
+        self._is_upload = Path(self.root).is_relative_to(UPLOAD)
         self._contents, self._size, self._comparisons = contents, 0, 0
-        self._is_flat = self._is_upload and all(posixpath.dirname(path) == self.root for path in contents if path)
+        self._is_flat = root == UPLOAD and all(posixpath.dirname(path) == self.root for path in contents if path)
         self._placed: set[str] | None = None
 
     def locate(self, pattern: str, folder: str = "") -> str:
         """The absolute form of a pattern that is relative to `folder` or else to the root. Empty if it is not below the root."""
         if self._is_flat:  # a form sends no folders, so files are found by their names
             pattern = posixpath.join("*" * glob.has_magic(pattern), posixpath.basename(pattern))
+        elif self._is_upload and f"{UPLOAD}{pattern}".startswith(f"{self.root}/") and self.root != str(UPLOAD):
+            pattern = f"{UPLOAD}{pattern}"
         whole = posixpath.normpath(posixpath.join(folder or self.root, pattern))
         return whole if self.root and Path(whole).is_relative_to(self.root) else ""
 
@@ -113,7 +115,12 @@ class IncludedFiles:
 
 def list_included_names(texts: Iterable[str]) -> set[str]:
     """The files that `include` or `import` names, without their folders."""
-    return {posixpath.basename(path) for text in texts for path in _INCLUDE.findall(text)}
+    return set(map(posixpath.basename, list_included_patterns(texts)))
+
+
+def list_included_patterns(texts: Iterable[str]) -> set[str]:
+    """The arguments of `include` and `import`."""
+    return {pattern for text in texts for pattern in _INCLUDE.findall(text)}
 
 
 def too_large() -> Mistake:

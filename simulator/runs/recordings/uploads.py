@@ -60,7 +60,7 @@ def preview_recording(
     For a file of another kind, `send_to` names the endpoint to use instead.
     """
     needs_create(who)
-    return _read(_preview, file, filename, mapping, who, servers, setup)
+    return read_in_job(_preview, file, filename, mapping, who, servers, setup)
 
 
 def _preview(
@@ -100,7 +100,7 @@ def store_replay(
     The same content twice is one recording. A log that is imported again with a setup gets the new fit and a scenario for it.
     Raises Mistake (415) for a file of another kind.
     """
-    pk, key = _read(_stored, file, filename, mapping, name, who, visibility, servers, setup)
+    pk, key = read_in_job(_stored, file, filename, mapping, name, who, visibility, servers, setup)
     return Recording.objects.defer("arrays").get(pk=pk), key
 
 
@@ -117,7 +117,7 @@ def import_architecture(
 ) -> tuple[Scenario, str]:
     """Save a scenario built from the file, and return it with the file's kind. The keywords apply to the kinds in ACCEPTED_FIELDS."""
     needs_create(who)
-    kind, document, remarks = _read(read_architecture, file, filename, cores, sampling_rate, None, threads, pools)
+    kind, document, remarks = read_in_job(read_architecture, file, filename, cores, sampling_rate, None, threads, pools)
     return save_scenario(dict(with_remarks(document, remarks)), who, visibility=visibility), kind
 
 
@@ -170,7 +170,7 @@ def _read_replay(
     return combined(Options(today=servers), None, log, proxy)
 
 
-def _read(function: Callable[[BinaryIO, *Arguments], T], file: BinaryIO, *arguments: *Arguments) -> T:
+def read_in_job(function: Callable[[BinaryIO, *Arguments], T], file: BinaryIO, *arguments: *Arguments) -> T:
     """Run `function(file, *arguments)` in a job."""
     file.seek(0)
     source = file.temporary_file_path() if hasattr(file, "temporary_file_path") else file.read()

@@ -1,11 +1,13 @@
 """Starts the comparison of two versions that are given together, as in a pull request. An error says which of them it is in."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.edits.completeness import check_complete, check_includes_known
 from simulator.importers.proxies.edits.versions import Version
+from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.loads import Load
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.edit.baseline import Baseline, LogFile
@@ -17,6 +19,14 @@ Side = Literal["base", "proxy_config"]
 
 _IN_VERSION = {"base": N_("In the base: {cause}"), "proxy_config": N_("In the edited configuration: {cause}")}
 _OF_FILES = ("file", "upstream", "scenario", "config")
+"""The fields of errors that are about a configuration."""
+
+
+class Source(NamedTuple):
+    """The files of a version as they were given. name: that of the main file."""
+
+    name: str
+    read: Callable[[], ProxySetup]
 
 
 @contextmanager
@@ -29,6 +39,21 @@ def name_version(side: Side) -> Iterator[None]:
             raise
         field = error.field if error.field == "upstream" else side
         raise Mistake(field, Phrase(_IN_VERSION[side], cause=error.sentence), error.status) from None
+
+
+def read_versions(base: Source, edited: Source) -> tuple[Version, Version]:
+    """Raises Mistake, also if one of them lacks its included files."""
+    with name_version("base"):
+        old_setup = base.read()
+        old = Version.from_setup(old_setup, base.name)
+    with name_version("proxy_config"):
+        new_setup = edited.read()
+        new = Version.from_setup(new_setup, edited.name)
+        check_complete(new, old)
+    with name_version("base"):
+        check_complete(old, new)
+        check_includes_known(old, old_setup, new_setup)
+    return old, new
 
 
 def open_baseline(base: Version, log: LogFile | None, request: EditRequest) -> Baseline:

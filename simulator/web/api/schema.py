@@ -11,7 +11,7 @@ from simulator.runs.models import State
 from simulator.web.api import shapes
 from simulator.web.api.request_serializers import parameters_of, serializer_of
 from simulator.web.api.typed_shapes import shape_of
-from simulator.web.recordings.proxy_serializers import NewProxyConfig, PatchedProxyConfig, PreviewProxyConfig
+from simulator.web.recordings.proxy_serializers import EditedProxyConfig, NewProxyConfig, PatchedProxyConfig, PreviewProxyConfig
 
 MEANINGS = {
     400: "The request is invalid; `field` names the offending field.",
@@ -31,7 +31,7 @@ PAGING = [OpenApiParameter("limit", int, description=N_("At most 200.")), OpenAp
 STATE_FILTER = OpenApiParameter("state", str, enum=State.values)
 BINARY = OpenApiTypes.BINARY
 REPORT = shape_of(Report, "Report")
-UPLOADS = (shapes.NewRecording, shapes.PreviewRecording, NewProxyConfig, PreviewProxyConfig, PatchedProxyConfig)
+UPLOADS = (shapes.NewRecording, shapes.PreviewRecording, NewProxyConfig, PreviewProxyConfig, PatchedProxyConfig, EditedProxyConfig)
 
 
 class SessionScheme(OpenApiAuthenticationExtension):
@@ -46,10 +46,10 @@ class SessionScheme(OpenApiAuthenticationExtension):
 
 
 def operation(summary: str, answer=None, *errors: int, status: int = 200, body=None, media: str = "", may_be_empty: bool = False,
-              query: type[Request] | None = None, **more):
+              query: type[Request] | None = None, other_answers: dict[str, object] | None = None, **more):
     """Document one operation: what it does, its answer, its body, and the errors that its request does not imply.
 
-    body: a serializer or a declared Request. query: the declared Request of a GET.
+    body: a serializer or a declared Request. query: the declared Request of a GET. other_answers: by media type, besides JSON.
     """
     if isinstance(body, type) and issubclass(body, Request):
         body = serializer_of(body)
@@ -62,7 +62,8 @@ def operation(summary: str, answer=None, *errors: int, status: int = 200, body=N
     key = (status, media) if media else status
     request = {"multipart/form-data": body} if body in UPLOADS else body
     empty = {204: None} if may_be_empty else {}
-    document = extend_schema(summary=summary, request=request, responses={key: answer, **empty, **wrong}, **more)
+    others = {(status, other): shape for other, shape in (other_answers or {}).items()}
+    document = extend_schema(summary=summary, request=request, responses={key: answer, **others, **empty, **wrong}, **more)
 
     def described(method):
         method.__doc__ = summary

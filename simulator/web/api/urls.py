@@ -11,7 +11,7 @@ from simulator.web.experiments import api as experiments, downloads, questions_a
 from simulator.web.experiments import tables_api as tables
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
-from simulator.web.recordings import api as recordings, proxy_api
+from simulator.web.recordings import api as recordings, edit_api, proxy_api
 from simulator.web.runs import api as runs
 from simulator.web.sharing import api as sharing
 from simulator.web.workbench import api as workbench
@@ -79,6 +79,7 @@ ROUTES = [
     path("recordings/architecture/", recordings.Architecture.as_view()),
     path("recordings/proxy-config/", proxy_api.ProxyConfig.as_view()),
     path("recordings/proxy-config/preview/", proxy_api.ProxyPreview.as_view()),
+    path("recordings/proxy-config/stress-test/", edit_api.EditStressTest.as_view()),
     path("recordings/<slug:key>/", recordings.OneRecording.as_view()),
     re_path("^.*$", docs.Nowhere.as_view()),
 ]

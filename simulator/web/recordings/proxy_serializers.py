@@ -123,3 +123,18 @@ class PatchedProxyConfig(s.Serializer):
     file = ProxyFiles(help_text=_FILES)
     upstream = s.CharField(required=False, max_length=1000, help_text=N_("The upstream, backend or cluster. By default the scenario's."))
     key = s.CharField(max_length=100, help_text=N_("The key of a fix: settings or servers."))
+
+
+class EditedProxyConfig(s.Serializer):
+    """A proxy configuration with an edit, its base without it, and a log that the base wrote. No file is stored."""
+
+    proxy_config = ProxyFiles(help_text=_FILES)
+    base = ProxyFiles(help_text=_FILES)
+    log = s.FileField(required=False)
+    conditions = s.CharField(
+        required=False,
+        max_length=100_000,
+        help_text=N_("A JSON object with any of objective, traffic, upstream, mapping, tests, load, fault_s, seeds and first_seed."),
+    )
+    output = s.ChoiceField(choices=("json", "markdown", "sarif"), default="json")
+    folder = s.CharField(required=False, max_length=1000, help_text=N_("For SARIF: the folder of the edited files in their repository."))

@@ -12,7 +12,7 @@ from simulator.terminal.arguments import (
     add_output,
     add_systems,
     add_workers,
-    output_path,
+    output_paths,
     use_systems,
 )
 from simulator.terminal.browser import add_open, show
@@ -43,16 +43,19 @@ class Command(TerminalCommand):
 
     help = (
         "Test a load balancer's setup and the other strategies against a suite of faults, or each component of a diagram. "
-        "The exit code is 0 if your setup passes every test, 1 if it does not or there is no verdict, and 2 for invalid input."
+        "The exit code is 0 if your setup passes every test, 1 if it does not or there is no verdict, and 2 for invalid input. "
+        "With --base, test what an edit of a proxy's configuration changes; the exit code is then 1 only if a test gets worse."
     )
     epilog = """examples:
   distviz stress calm
   distviz stress --proxy-config nginx.conf --recording access.log \\
       --tests none,crash,deploy --objective "p99 <= 400 ms" --output stress.html
+  distviz stress --proxy-config nginx.conf --base <(git show main:nginx.conf) \\
+      --recording access.log -o comment.md -o distviz.sarif
 
 exit codes:
-  0    your setup passes every test
-  1    it fails a test, or there is no verdict
+  0    your setup passes every test; with --base, no test gets worse
+  1    it fails a test, or there is no verdict; with --base, a test gets worse
   2    invalid input or command line
   130  interrupted"""
     error_code = INVALID_INPUT
@@ -67,7 +70,8 @@ exit codes:
         add_systems(parser)
         add_workers(parser)
         parser.add_argument("--measure", choices=MEASURES, help="the numbers that the table shows (default: failed_or_late)")
-        add_output(parser, "save a row per cell (.csv), all results (.json) or the report (.html)")
+        formats = "save a row per cell (.csv), all results (.json) or the report (.html); with --base, .json, a comment (.md) or .sarif"
+        add_output(parser, f"{formats}; repeatable", is_repeatable=True)
         parser.add_argument("--json", action="store_true", help="print all results as JSON")
         add_open(parser, "the table with each cell's cause")
 
@@ -80,7 +84,7 @@ exit codes:
 
             compare_with_base(self)
             return
-        path = output_path(self.options, suffixes=SUFFIXES)
+        paths = output_paths(self.options, SUFFIXES)
         with compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
             with self.start():
@@ -90,7 +94,7 @@ exit codes:
                 self.say("There is no verdict on your setup, so the exit code is 1.")
             if found.url:
                 self.say(f"The stress test on the server: {found.url}")
-            if path:
+            for path in paths:
                 found.save(path)
                 self.say(f"Saved the results as {path}.")
         if self.options["open"]:
