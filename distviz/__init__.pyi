@@ -7,6 +7,8 @@ from simulator.python_api.checks import check as check
 from simulator.python_api.comparisons import Comparison as Comparison
 from simulator.python_api.comparisons import compare as compare
 from simulator.python_api.conformance import check_system as check_system
+from simulator.python_api.edit_results import EditStress as EditStress
+from simulator.python_api.edits import stress_edit as stress_edit
 from simulator.python_api.errors import DistvizError as DistvizError
 from simulator.python_api.errors import InvariantViolation as InvariantViolation
 from simulator.python_api.experiment_results import Experiment as Experiment

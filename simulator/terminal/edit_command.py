@@ -1,22 +1,24 @@
 """`stress --base`: compares an edited proxy configuration with its base, and exits with 1 only for a regression."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from typing import cast
 
 from simulator.python_api.edit_results import SUFFIXES
 from simulator.python_api.edits import compare_files
 from simulator.python_api.suite_requests import Json, build_request
 from simulator.scenarios.checked import loaded
+from simulator.scenarios.mistake import Mistake
 from simulator.terminal.arguments import output_paths
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.edit_report import fit_report
-from simulator.terminal.suite_options import NOT_PASSED, SuiteArguments, fit_screen, is_brief, read_suite
+from simulator.terminal.suite_options import NOT_PASSED, SuiteArguments, fit_screen, is_brief, read_suite, reword_suite
 
 _SET_BY_FILES = "the two configurations are compared as they are. Make the change in the edited one."
 _ONE_STRATEGY = "each version is tested with its own strategy."
 _SET_BY_BASE = "the base describes the setup that wrote the log."
-_REFUSED = {
+REFUSED = {
     "scenario": ("A scenario", "the base and its log fix the conditions."),
     "pairs": ("--set", _SET_BY_FILES),
     "servers": ("--servers", _SET_BY_FILES),
@@ -45,7 +47,7 @@ def compare_with_base(command: TerminalCommand) -> None:
     suite = read_suite(options)
     paths = output_paths(options, SUFFIXES)
     edited, base, log = str(options["proxy_config"]), str(options["base"]), cast(str | None, options["recording"])
-    with command.start(), command.forking():
+    with command.start(), command.forking(), _name_flags():
         progress = command.progress.step("Testing")
         found = compare_files(edited, base, log, _build_request(options, suite), suite["params"], suite["jobs"], progress)
     if options["json"]:
@@ -58,6 +60,15 @@ def compare_with_base(command: TerminalCommand) -> None:
     command.exit_with(0 if found.ok else NOT_PASSED)
 
 
+@contextmanager
+def _name_flags() -> Iterator[None]:
+    """An invalid condition is reported by its field in the request."""
+    try:
+        yield
+    except Mistake as error:
+        raise type(error)(error.field, reword_suite(error.sentence), error.status) from None
+
+
 def _check_options(options: Mapping[str, object]) -> None:
     if not (options["proxy_config"] and options["base"]):
         raise CommandError("--base OLD is compared with --proxy-config NEW. Specify a file or folder for both.")
@@ -65,7 +76,7 @@ def _check_options(options: Mapping[str, object]) -> None:
         raise CommandError("Only one of --base and --proxy-config can be read from standard input.")
     if options["mapping"] is not None and options["recording"] is None:
         raise CommandError("--mapping names the columns of a log. Add --recording LOG.")
-    for name, (flag, reason) in _REFUSED.items():
+    for name, (flag, reason) in REFUSED.items():
         if options[name] is not None and options[name] is not False and options[name] != []:
             raise CommandError(f"{flag} cannot be combined with --base: {reason}")
 

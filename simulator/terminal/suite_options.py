@@ -23,6 +23,9 @@ _FLAGS = {
     "load": "--load",
     "fault_s": "--fault-duration",
     "locks": "--lock",
+    "traffic.rate_per_s": "--rate",
+    "traffic.service_ms": "--service-time",
+    "traffic.workers": "--workers",
 }
 
 
