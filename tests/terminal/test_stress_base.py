@@ -154,7 +154,7 @@ def test_the_recipes_of_the_guide(number, path):
     folder = {"nginx/nginx.conf": head + "http { include /etc/nginx/conf.d/*.conf; }", path: body.rstrip().removesuffix("}")}
     write_files(Path.cwd(), folder if number else {path: sample})
     shutil.copy(example / "access.log.gz", ".")
-    commit = "git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm base; git update-ref refs/remotes/origin/main HEAD"
+    commit = "git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm base; git branch origin/main"
     environment = os.environ | {"PYTHONPATH": str(ROOT), "GIT_CONFIG_GLOBAL": os.devnull, "TMPDIR": str(Path.cwd())}
     subprocess.run(["bash", "-ec", commit], env=environment, check=True)
 

@@ -60,7 +60,7 @@ def describe(setup):
             pool.upstream,
             pool.derive().options,
             pool.selection.addresses,
-            [(row["directive"], row["note"]) for row in pool.report(str)["directives"]],
+            sorted((row["directive"], row["note"]) for row in pool.report(str)["directives"]),
         )
         for pool in setup.list_pools()
     ]
