@@ -1,10 +1,13 @@
 """`stress --base`: compares an edited proxy configuration with its base, and exits with 1 only for a regression."""
 
 import json
+import sys
+import traceback
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import cast
 
+from simulator.inputs.errors import InputError
 from simulator.python_api.edit_results import SUFFIXES
 from simulator.python_api.edits import compare_files
 from simulator.python_api.suite_requests import Json, build_request
@@ -13,7 +16,10 @@ from simulator.scenarios.mistake import Mistake
 from simulator.terminal.arguments import output_paths
 from simulator.terminal.command import CommandError, TerminalCommand
 from simulator.terminal.edit_report import fit_report
+from simulator.terminal.errors import reported_errors
 from simulator.terminal.suite_options import NOT_PASSED, SuiteArguments, fit_screen, is_brief, read_suite, reword_suite
+
+INTERNAL_ERROR = 3
 
 _SET_BY_FILES = "the two configurations are compared as they are. Make the change in the edited one."
 _ONE_STRATEGY = "each version is tested with its own strategy."
@@ -42,6 +48,18 @@ REFUSED = {
 
 def compare_with_base(command: TerminalCommand) -> None:
     """Print the result, save it, and exit with its verdict."""
+    try:
+        with reported_errors(command.say, command.reword):
+            is_regression = _compare(command)
+    except (InputError, BrokenPipeError):
+        raise
+    except Exception:  # Python would exit with 1, which CI takes for a regression
+        traceback.print_exc(file=command.stderr.stream)
+        sys.exit(INTERNAL_ERROR)
+    command.exit_with(NOT_PASSED if is_regression else 0)
+
+
+def _compare(command: TerminalCommand) -> bool:
     options = command.options
     _check_options(options)
     suite = read_suite(options)
@@ -57,7 +75,7 @@ def compare_with_base(command: TerminalCommand) -> None:
     for path in paths:
         found.save(path)
         command.say(f"Saved the results as {path}.")
-    command.exit_with(0 if found.ok else NOT_PASSED)
+    return not found.ok
 
 
 @contextmanager

@@ -106,6 +106,16 @@ def test_absurd_work_is_refused_before_any_run(monkeypatch):
     assert code == 2 and "requests" in text, text
 
 
+def test_an_internal_error_is_no_regression(monkeypatch):
+    monkeypatch.setattr(edit_runner, "open_comparison", None)
+    assert call(BOTH)[0] == 3
+
+
+def test_the_log_is_read_again_for_a_new_hash():
+    Path("new.conf").write_text(SHOP.replace("upstream shop {", "upstream shop { hash $remote_addr;"))
+    assert read_json(f"{BOTH} --recording access.csv")["stage"] == "done"
+
+
 def test_the_conditions_reach_the_result():
     result = read_json(f"{BOTH} --rate 20 --service-time 50 --workers 3 --load 2 --param crash.servers=2", "--objective", "p99 <= 400 ms")
     assert [each["value"] for each in result["inputs"]] == [20, 50, 3]

@@ -5,26 +5,16 @@ import posixpath
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from io import BytesIO
-from typing import TYPE_CHECKING, BinaryIO
+from typing import BinaryIO
 from urllib.parse import quote
 
 from django.core.files.uploadedfile import UploadedFile
 
-from simulator.engine.words import N_
-from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Budget, Who, needs_create
 from simulator.runs.recordings.proxy_config import ProxyFile
 from simulator.runs.recordings.uploads import read_in_job
 
-if TYPE_CHECKING:
-    from simulator.studies.edit.baseline import Baseline
-
 MEDIA_TYPES = {"json": "application/json", "markdown": "text/markdown; charset=utf-8", "sarif": "application/sarif+json"}
-
-_TOO_MANY_RUNS = N_("The stress test needs {count:,} runs, but your limit is {most:,}. Use fewer seeds or tests, or one upstream.")
-_TOO_MANY_REQUESTS = N_(
-    "The stress test needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or tests, or less load."
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,21 +36,21 @@ def compare_uploads(edit: UploadedEdit, log: UploadedFile | None, who: Who) -> s
 
 def _compare(file: BinaryIO, log_name: str, edit: UploadedEdit, budget: Budget) -> str:
     """The study is imported here, because the web server needs none of it."""
-    from simulator.scenarios.slo_text import parse_slo
     from simulator.studies.edit import opening
     from simulator.studies.edit.baseline import LogFile
     from simulator.studies.edit.cells import compute_cell
+    from simulator.studies.edit.editor.bodies import read_conditions
+    from simulator.studies.edit.editor.comparing import check_cost
+    from simulator.studies.edit.editor.session import Allowance
     from simulator.studies.edit.exports.markdown import as_markdown
     from simulator.studies.edit.exports.sarif import as_sarif
-    from simulator.studies.edit.request import read_request
     from simulator.studies.edit.verdict.result import describe_comparison
 
-    objective = edit.conditions.get("objective")
-    request = read_request({**edit.conditions, "objective": parse_slo(objective)} if isinstance(objective, str) else edit.conditions)
+    request = read_conditions({"conditions": edit.conditions})
     sources = (opening.Source(files.name, replace(files, upstream=request.upstream).setup) for files in (edit.base, edit.edited))
     base, edited = opening.read_versions(*sources)
     baseline = opening.open_baseline(base, LogFile(log_name, file) if log_name else None, request)
-    _check_budget(baseline, budget)
+    check_cost(baseline, Allowance(budget.upload_bytes, budget.experiment_replications, budget.experiment_requests))
     comparison = opening.open_comparison(baseline, edited)
     for cells in comparison.list_stages():
         comparison.outcomes.update({cell.key: compute_cell(cell) for cell in cells})
@@ -68,12 +58,3 @@ def _compare(file: BinaryIO, log_name: str, edit: UploadedEdit, budget: Budget) 
     if edit.form == "sarif":
         return as_sarif(result, {path: quote(posixpath.join(edit.folder, path)) for path in (*edited.texts, *base.texts)})
     return as_markdown(result) if edit.form == "markdown" else json.dumps(result.document(), ensure_ascii=False)
-
-
-def _check_budget(baseline: "Baseline", budget: Budget) -> None:
-    """By the table of both versions. The time limit bounds the rest, which depends on what they show."""
-    runs, requests = 2 * sum(pool.runs for pool in baseline.pools), 2 * sum(pool.requests for pool in baseline.pools)
-    if runs > budget.experiment_replications:
-        raise Mistake("seeds", Phrase(_TOO_MANY_RUNS, count=runs, most=budget.experiment_replications), status=413)
-    if requests > budget.experiment_requests:
-        raise Mistake("seeds", Phrase(_TOO_MANY_REQUESTS, count=round(requests), most=budget.experiment_requests), status=413)

@@ -28,7 +28,7 @@ def open_base(session: Session, body: Body) -> Replies:
     """body: {"files": {path: text}, "log": {"name", "content": base64} or null, "conditions": an EditRequest}."""
     session.baseline = session.base = session.comparison = None
     baseline = Baseline(read_version(body), read_log(body, session.allowance.log_bytes), read_conditions(body))
-    _check_cost(baseline, session.allowance)
+    check_cost(baseline, session.allowance)
     session.baseline, session.base = baseline, Variant(baseline, baseline.version)
     yield {"product": baseline.setup.product}
 
@@ -57,7 +57,7 @@ def warm_up(session: Session, _body: Body) -> Replies:
             yield None
 
 
-def _check_cost(baseline: Baseline, allowance: Allowance) -> None:
+def check_cost(baseline: Baseline, allowance: Allowance) -> None:
     """An edit cannot change the traffic, so this holds for all of them."""
     runs, requests = sum(pool.runs for pool in baseline.pools), round(sum(pool.requests for pool in baseline.pools))
     if runs > allowance.runs:

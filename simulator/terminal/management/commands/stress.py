@@ -57,6 +57,7 @@ exit codes:
   0    your setup passes every test; with --base, no test gets worse
   1    it fails a test, or there is no verdict; with --base, a test gets worse
   2    invalid input or command line
+  3    with --base, an internal error
   130  interrupted"""
     error_code = INVALID_INPUT
     reword = staticmethod(reword_suite)
