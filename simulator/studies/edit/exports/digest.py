@@ -8,7 +8,7 @@ from simulator.reports.sentences import joined, shortlist
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.edit.model import EditCell, EditFinding, EditResult, EditRow, Place
 
-MEASURE = N_("Requests that fail or are late")
+MEASURE = N_("Requests that failed or were late")
 
 
 class Group(NamedTuple):
