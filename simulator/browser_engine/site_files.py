@@ -7,6 +7,7 @@ RUN = "run.html"
 CHALLENGES = "challenges.html"
 DRAW = "draw.html"
 STRESS = "stress.html"
+EDITOR = "editor.html"
 
 
 def run(link: str) -> str:

@@ -72,11 +72,13 @@ class Worker:
         self.node = NodeWorker(decompress(bundle()[manifest["worker"]]).decode(), timeout_s)
         if "PYTEST_CURRENT_TEST" in os.environ:  # benchmarks keep V8's defaults
             self.node.post({"script": LATE_TIER_UP})
+        included = manifest["entries"].get(entry, [])
         for name in manifest["packages"]:
             if numpy if name == "numpy" else self.with_all_systems:
                 self._install(name)
-        contents = [*(bundle()[name] for name in manifest["archives"]), archives.pack(added)]
-        optional = [name for name in manifest["packages"] if name != "numpy" or numpy is not False]
+        names = [*manifest["archives"], *(name for package in included for name in manifest["packages"][package])]
+        contents = [*(bundle()[name] for name in names), archives.pack(added)]
+        optional = [name for name in manifest["packages"] if name not in included and (name != "numpy" or numpy is not False)]
         self.node.post({"do": "start", "wasm": bundle()[manifest["wasm"]], "archives": contents, "entry": entry, "optional": optional})
 
     def __enter__(self) -> Self:

@@ -74,6 +74,16 @@ def test_the_download_is_at_most_9_mb_for_a_protocol_and_14_mb_with_numpy():
         assert size <= (14e6 if system in contents.NUMPY_SYSTEMS else 9e6), system
 
 
+def test_the_editor_downloads_at_most_16_mb_and_no_other_package_has_its_code():
+    manifest = json.loads(bundle()[MANIFEST])
+    packages = manifest["packages"]
+    added = [name for package in manifest["entries"][contents.EDITOR_ENTRY] for name in packages[package]]
+    assert sum(len(bundle()[name]) for name in {*files_for(bundle(), "load_balancer"), *added}) <= 16e6
+    others = [*manifest["archives"], *(name for package in packages if package != contents.EDITOR for name in packages[package])]
+    paths = [path for name in others for path in archives.unpack(decompress(bundle()[name]))]
+    assert [path for path in paths if re.search("/(yaml|chardet|studies/edit|importers/proxies|importers/logs)/|/editor.mo", path)] == []
+
+
 def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_licences(shipped):
     paths = [path for path in shipped if re.search(r"\.pyc?$", path) and not re.search("__pycache__|__main__|/exercises/kit/", path)]
     names = [re.sub(rf"^({SITE_PACKAGES}|{STANDARD_LIBRARY})/|(/__init__)?\.pyc?$", "", path).replace("/", ".") for path in paths]
@@ -98,7 +108,9 @@ def test_the_engine_renders_the_stress_report_as_an_installation_does(capsys):
 def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):
     path = "web/locale/zh_Hans/LC_MESSAGES/django"
     reduced = gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path}.mo"]))
-    reduced.add_fallback(gettext.GNUTranslations(io.BytesIO(shipped[f"{SITE_PACKAGES}/simulator/{path.replace('django', 'studies')}.mo"])))
+    for domain in (contents.STUDIES, contents.EDITOR):
+        added = shipped[f"{SITE_PACKAGES}/simulator/{path.replace('django', domain)}.mo"]
+        reduced.add_fallback(gettext.GNUTranslations(io.BytesIO(added)))
     files = {f"simulator/{file}" for file in contents.own_files()} | {f"simulator/systems/{key}" for key in system_keys()}
     entries = [entry for entry in polib.pofile(contents.ROOT / f"{path}.po") if files & {file for file, _line in entry.occurrences}]
     assert len(entries) > 3000

@@ -14,7 +14,7 @@ from simulator.browser_engine.runtime import cache, downloads
 from simulator.browser_engine.runtime.bundle import cached_engine_files
 from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
 from simulator.browser_engine.runtime.node import find_node
-from simulator.browser_engine.runtime.pins import LIBRARIES, Pin
+from simulator.browser_engine.runtime.pins import EDITOR_LIBRARIES, LIBRARIES, Pin
 
 DIGEST = sha256(b"genuine").hexdigest()
 PINS = {"npm": Pin("toy-1.2.tgz", DIGEST), "pip": Pin("toy-1.2-py3-none-any.whl", DIGEST)}
@@ -41,7 +41,8 @@ def delivering(tool, content):
 
 def test_the_wheels_have_the_locked_versions_and_include_pydantics_dependencies():
     locked = (Path(__file__).parents[2] / "requirements.txt").read_text(encoding="utf-8").splitlines()
-    assert [pin.file for pin in LIBRARIES if f"{pin.name}=={pin.version}" not in locked] == [], "update browser_engine/runtime/pins.py"
+    pins = *LIBRARIES, *EDITOR_LIBRARIES
+    assert [pin.file for pin in pins if f"{pin.name}=={pin.version}" not in locked] == [], "update browser_engine/runtime/pins.py"
     assert {needed.name for needed in map(Requirement, requires("pydantic")) if not needed.marker} <= {pin.name for pin in LIBRARIES}
 
 

@@ -24,7 +24,7 @@ from simulator.rendering import static_files
 
 MANIFEST = "manifest.json"
 _FOLDER = f"{interpreter.SITE_PACKAGES}/simulator"
-_SHARED = {"numpy", "jinja2", *contents.STUDY_FOLDERS.values()}
+_SHARED = {"numpy", "jinja2", contents.EDITOR, *contents.STUDY_FOLDERS.values()}
 """The optional packages that are not systems."""
 
 
@@ -88,12 +88,14 @@ def _build(sources: dict[str, bytes]) -> dict[str, bytes]:
     packages["numpy"].append(add("numpy", third_party.numpy()))
     packages["jinja2"] = [add("jinja", third_party.jinja())]
     packages[contents.STUDIES] += packages["jinja2"]  # so that a finished study can be exported offline
+    packages[contents.EDITOR].append(add("editor-libraries", third_party.editor_libraries()))
     manifest = {
         "worker": add("worker", interpreter.worker_script().encode()),
         "wasm": add("python", interpreter.webassembly()),
         "archives": [add(stem, content) for stem, content in base.items()],
         "packages": packages,
         "systems": {key: [key, "numpy"] if key in contents.NUMPY_SYSTEMS else [key] for key in packages if key not in _SHARED},
+        "entries": {contents.EDITOR_ENTRY: contents.EDITOR_PACKAGES},
         "version": cache.key_of(*listing)[:16],
         "files": listing,
     }

@@ -13,16 +13,15 @@ NUMPY_SYSTEMS = ("architecture", "federated_learning", "load_balancer")
 
 _is_included = matcher("""
     __init__ engine parts judges systems maelstrom scenarios reports programs web/locale/*/django.mo
-    rendering custom_systems inputs advice studies histories stage exports challenges routes browser_engine
-    importers/__init__ importers/deferred importers/report
+    rendering custom_systems inputs advice studies histories stage exports challenges routes browser_engine importers
 """)
 _is_excluded = matcher("""
     *.pyi *.pyc *.md */.* *~ *.go *.mod *.rs *.mjs histories/files
     parts/balancing/compiled_strategies parts/jit/compilation parts/jit/enum_folding parts/jit/state_view parts/jit/numba_*
     parts/backends/numba_kernel parts/backends/wasm_kernel parts/jit/wasm/cache parts/jit/wasm/wasmtime_host
     programs/hunt programs/jepsen_files programs/live programs/replay programs/search programs/store programs/store_browser programs/wasi
-    browser_engine/runtime inputs/architectures inputs/import_inputs inputs/pool_traffic inputs/proxy_terms inputs/replayed_log
-    studies/stress/balancer/default_proxies
+    browser_engine/runtime inputs/architectures inputs/import_inputs studies/stress/balancer/default_proxies studies/edit/exports
+    importers/compose importers/deployments importers/detection importers/kubernetes importers/traces importers/uploads
 """)
 
 WITH_NUMPY = (
@@ -44,7 +43,17 @@ _is_for_runs = matcher("studies/__init__ studies/causes")
 STUDY_FOLDERS = {"browser_engine/studies": STUDIES} | {f"studies/{key}": f"study-{key}" for key in registry.STUDIES}
 """The package of each folder. It is downloaded when the folder is first imported, also by another study."""
 
-_stays_source = matcher("importers custom_systems scenarios/exercises/kit studies/experiment studies/question")
+EDITOR = "editor"
+"""The package that only the page "Test a config" needs. It has no placeholder, so no other page can cause its download."""
+EDITOR_ENTRY = "simulator.browser_engine.editor.entry"
+EDITOR_PACKAGES = ("numpy", "load_balancer", STUDIES, "study-experiment", "study-fix", "study-question", "study-stress", EDITOR)
+"""That page's worker starts with them, so that its snapshot has their imports."""
+_is_for_editor = matcher(f"""
+    browser_engine/editor studies/edit importers inputs/pool_traffic inputs/proxy_terms inputs/replayed_log web/locale/*/{EDITOR}.mo
+""")
+_is_for_every_import = matcher("importers/__init__ importers/deferred importers/report")
+
+_stays_source = matcher("custom_systems scenarios/exercises/kit studies/experiment studies/question")
 keeps_source = matcher("""
     parts/balancing parts/jit parts/load systems/architecture systems/load_balancer
     parts/*/__init__ systems/*/__init__ scenarios/*/__init__ studies/*/__init__ browser_engine/*/__init__
@@ -54,11 +63,13 @@ keeps_source = matcher("""
 
 def is_compiled(path: str) -> bool:
     """Bytecode loads faster than source but is twice as large, so modules that few runs import stay source."""
-    return path.endswith(".py") and not _stays_source(path)
+    return path.endswith(".py") and not _stays_source(path) and not _is_for_every_import(path)
 
 
 def package_of(path: str) -> str | None:
-    """The optional package that holds a file: a system's key, "numpy", or one for studies. None if every start needs the file."""
+    """The optional package that holds a file: a system's key, "numpy", EDITOR, or one for studies. None if every start needs it."""
+    if _is_for_editor(path) and not _is_for_every_import(path):
+        return EDITOR
     parts = path.split("/")
     if parts[0] == "systems" and len(parts) > 2:
         return parts[1]

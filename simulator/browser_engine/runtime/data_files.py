@@ -17,15 +17,18 @@ _SPAN = struct.Struct("<2I")
 
 
 def reduced(files: Mapping[str, bytes]) -> dict[str, bytes]:
-    """Replacements for those of `files` that can be smaller, and beside each catalogue one for the studies."""
+    """Replacements for those of `files` that can be smaller, and beside each catalogue one for the studies and one for the editor."""
     documents = {path: json.loads(files[path]) for path in files if path.endswith(".json")}
     smaller = {path: json.dumps(documents[path], ensure_ascii=False, separators=(",", ":")).encode() for path in documents}
-    used = _list_texts({path: files[path] for path in files if contents.package_of(path) not in contents.STUDY_FOLDERS.values()})
-    only_for_studies = _list_texts(files) - used
+    without_editor = {path: files[path] for path in files if contents.package_of(path) != contents.EDITOR}
+    used = _list_texts({path: files[path] for path in without_editor if contents.package_of(path) not in contents.STUDY_FOLDERS.values()})
+    only_for_studies = _list_texts(without_editor) - used
+    only_for_editor = _list_texts(files) - used - only_for_studies
     for path in files:
         if path.endswith(".mo"):
             smaller[path] = _catalogue_of(used, files[path])
             smaller[path.replace("django.mo", f"{contents.STUDIES}.mo")] = _catalogue_of(only_for_studies, files[path])
+            smaller[path.replace("django.mo", f"{contents.EDITOR}.mo")] = _catalogue_of(only_for_editor, files[path])
     return smaller
 
 

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 from simulator.browser_engine.runtime import downloads
-from simulator.browser_engine.runtime.pins import JINJA, LIBRARIES, NUMPY, PYODIDE, PYTHON
+from simulator.browser_engine.runtime.pins import PYODIDE, PYTHON, WHEELS
 
 TEXTS = Path(__file__).with_name("licence_texts")
 _INDEX = "README.txt"
@@ -14,7 +14,7 @@ def licence_files() -> dict[str, bytes]:
     """The texts and their index, by path in `engine/`."""
     files = {path.name: path.read_bytes() for path in sorted(TEXTS.glob("*.txt"))}
     rows = []
-    for pin in (*LIBRARIES, JINJA, NUMPY):
+    for pin in WHEELS:
         wheel = downloads.files_of(pin)
         texts = [f"==== {name} ====\n\n".encode() + wheel[path] for path in wheel if (name := path.partition(".dist-info/licenses/")[2])]
         assert texts, f"{pin.file} has no licence"

@@ -51,4 +51,12 @@ JINJA = Pin("jinja2-3.1.6-py3-none-any.whl", "85ece4451f492d0c13c5dd7c13a64681a8
 NUMPY = Pin("numpy-2.6.0-cp314-cp314-pyemscripten_2026_0_wasm32.whl", "25d2d483a1f15de63ea4a840f2ba0995bcf6e752a51394d67d3460632022a7fc")
 """Newer than in requirements.txt, whose version has no WebAssembly wheel."""
 
-PINS = (PYODIDE, *LIBRARIES, JINJA, NUMPY)
+EDITOR_LIBRARIES = (
+    Pin("chardet-7.9.0-py3-none-any.whl", "63cb7605417504dbe3bd9cf324234fbe488b743203c7c56c210d7680ab80b2c5"),
+    # PyYAML has no wheel for WebAssembly either. The importers use only its implementation in Python.
+    Pin("pyyaml-6.0.5-cp314-cp314-musllinux_1_2_x86_64.whl", "3d5946ea0489776e7c869b0e3a4c844fcc8526700e57a5282d65303ac1cfada0"),
+)
+"""The importers need them, so only the page "Test a config" downloads them. They have the versions of requirements.txt."""
+
+WHEELS = (*LIBRARIES, JINJA, NUMPY, *EDITOR_LIBRARIES)
+PINS = (PYODIDE, *WHEELS)

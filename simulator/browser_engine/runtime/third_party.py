@@ -6,7 +6,7 @@ from pathlib import Path
 from simulator.browser_engine.runtime import archives, bytecode, cache, downloads, interpreter
 from simulator.browser_engine.runtime.interpreter import SITE_PACKAGES, STANDARD_LIBRARY
 from simulator.browser_engine.runtime.patterns import matcher
-from simulator.browser_engine.runtime.pins import JINJA, LIBRARIES, NUMPY, Pin
+from simulator.browser_engine.runtime.pins import EDITOR_LIBRARIES, JINJA, LIBRARIES, NUMPY, Pin
 
 _is_unused_module = matcher("""
     __hello__ __phello__ _pydatetime _pyio _pyrepl antigravity bdb cmd compileall doctest encodings ftplib imaplib mailbox
@@ -22,6 +22,9 @@ _is_used_part = matcher("""
     encodings/*unicode_escape encodings/utf_*
 """)
 _is_needed_by_numpy = matcher("ctypes/__init__ ctypes/_endian ctypes/_layout")
+_is_needed_by_importers = matcher("encodings xml/__init__ xml/parsers")
+"""chardet looks up every encoding that it knows."""
+_is_unknown_to_chardet = matcher("encodings/_win_cp_codecs encodings/idna encodings/mbcs encodings/oem encodings/*_codec")
 _is_smaller_as_source = matcher("*/html/entities")
 _is_unused_in_wheel = matcher("""
     *.dist-info *.pyi *.pxd *.typed *.a */tests/* annotated_types/test_cases msgpack/fallback pydantic/v1 pydantic/mypy pydantic/color
@@ -29,6 +32,7 @@ _is_unused_in_wheel = matcher("""
     jinja2/constants jinja2/ext jinja2/meta jinja2/nativetypes jinja2/sandbox
     pydantic/experimental numpy/fft numpy/polynomial numpy/core numpy/doc numpy/matlib numpy/linalg/lapack_lite.* numpy/_core/_simd.*
     numpy/*_tests.* numpy/_core/include numpy/_core/lib numpy/_pyinstaller numpy/conftest numpy/f2py numpy/testing numpy/random/_examples
+    _yaml yaml/_yaml.* yaml/cyaml chardet/__main__ chardet/cli chardet/models/training_metadata.yaml
 """)
 _only_adds_docstrings = matcher("numpy/_core/_add_newdocs numpy/_core/_add_newdocs_scalars")
 _RECIPE = ("archives.py", "bytecode.py", "compiler.py", "interpreter.py", "patterns.py", "pins.py", "third_party.py")
@@ -61,6 +65,16 @@ def numpy() -> bytes:
         return _compiled(_wheels(NUMPY) | _standard_modules(_is_needed_by_numpy), standard_library)
 
     return cache.cached(_key("numpy"), build)
+
+
+def editor_libraries() -> bytes:
+    """The archive of the wheels and the parts of the standard library that only the importers use."""
+
+    def build() -> bytes:
+        added = _standard_modules(lambda path: _is_needed_by_importers(path) and not (_is_used_part(path) or _is_unknown_to_chardet(path)))
+        return _compiled(_wheels(*EDITOR_LIBRARIES) | added, standard_library)
+
+    return cache.cached(_key("editor"), build)
 
 
 def _standard_modules(is_wanted: Callable[[str], bool]) -> dict[str, bytes]:
