@@ -41,6 +41,7 @@ const PAGES = {
   site_compare_new: async () => (await import("./site/form_page.js")).starter(await PAGES.compare_new()),
   site_home: () => import("./site/home_page.js"),
   site_draw: () => import("./site/draw_page.js"),
+  site_editor: () => import("./site/editor_page.js"),
   site_challenges: () => import("./site/challenge_pages.js"),
   site_recorded: async ({ system }) => (await import("./site/recorded_page.js")).starter(await byKernel(system, STAGES)()),
   site_run: () => import("./site/run_page.js"),

@@ -23,6 +23,7 @@ def list_contents(scenarios: Sequence[str]) -> Iterator[Page | DataFile]:
     yield from challenges.pages()
     yield Page(site_files.RUN, "course/site_run.html", "scenarios", stages.linked_stage())
     yield Page(site_files.STRESS, "site/stress.html", "scenarios", {})
+    yield Page(site_files.EDITOR, "editor.html", "editor", {})
     thumbnails = [{"system": system["key"]} for system in systems()]
     yield Page("work.html", "site/work.html", "work", {"cards": thumbnails})
     workbench = blank_page_data(SYSTEM) | {"system_module": system_module(SYSTEM, editable=True)}

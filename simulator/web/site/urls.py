@@ -24,6 +24,7 @@ FILES = {
     "learn-lesson": f"lesson-{KEY}.html",
     "challenges": "challenges.html",
     "challenge": f"challenge-{KEY}.html",
+    "editor": site_files.EDITOR,
     "draw": "draw.html",
     "runs": "work.html",
 }

@@ -15,22 +15,33 @@ const PART_BYTES = 512 * 1024;
  * `onState` gets "connecting", "live" or "reconnecting".
  */
 export function connect({ url = "/ws/editor/", onState = () => {} } = {}) {
-  return new Connection(url, onState);
+  return new Connection(
+    (handlers) => new EditorSocket(url, { ...handlers, onBinary() {}, onState }),
+  );
 }
 
-class Connection {
+class EditorSocket extends Socket {
+  ask({ id, kind, body }) {
+    const bytes = new TextEncoder().encode(JSON.stringify(body));
+    for (let start = 0; start < bytes.length; start += PART_BYTES) {
+      this.sendFrame(bytes.subarray(start, start + PART_BYTES));
+    }
+    return this.send({ do: "ask", id, kind });
+  }
+}
+
+/** `openSocket({onOpen, onText})` gives an EditorSocket, or on an interactive site its stand-in. */
+export class Connection {
   #requests = new Requests();
   #socket;
   #accepted = { open: null, edit: null }; // the latest bodies that the server could read
   #isCurrent = false; // whether the server has them, and all unfinished requests
   #hasWarmed = false;
 
-  constructor(url, onState) {
-    this.#socket = new Socket(url, {
+  constructor(openSocket) {
+    this.#socket = openSocket({
       onOpen: () => this.#opened(),
       onText: (message) => this.#receive(message),
-      onBinary: () => {},
-      onState,
     });
   }
 
@@ -91,10 +102,6 @@ class Connection {
   }
 
   #send({ id, kind, body }) {
-    const bytes = new TextEncoder().encode(JSON.stringify(body ?? {}));
-    for (let start = 0; start < bytes.length; start += PART_BYTES) {
-      this.#socket.sendFrame(bytes.subarray(start, start + PART_BYTES));
-    }
-    this.#isCurrent = this.#socket.send({ do: "ask", id, kind });
+    this.#isCurrent = this.#socket.ask({ id, kind, body: body ?? {} });
   }
 }

@@ -40,6 +40,13 @@ export class Engine {
     return Promise.race([attempt.ended.promise, started]).then(() => {});
   }
 
+  /** From now on, runs this entry module. A worker with another one is stopped. */
+  useEntry(entry) {
+    if (entry === this.#options.entry) return;
+    this.stop();
+    this.#options.entry = entry;
+  }
+
   /** Sends JSON to the entry module, as soon as the engine is ready. */
   send(message) {
     this.#queue.push(JSON.stringify(message));
@@ -74,8 +81,10 @@ export class Engine {
   async #spawn(attempt, mayRestore = true) {
     const { files, entry, spawn } = this.#options;
     const manifest = await attempt.manifest;
+    const included = includedPackages(manifest, entry);
+    const ofEntry = included.flatMap((name) => manifest.packages[name]);
     const [[script, wasm, ...archives], snapshot] = await Promise.all([
-      this.#read(attempt, [manifest.worker, manifest.wasm, ...manifest.archives]),
+      this.#read(attempt, [manifest.worker, manifest.wasm, ...manifest.archives, ...ofEntry]),
       files.snapshot?.(entry),
     ]);
     try {
@@ -96,7 +105,7 @@ export class Engine {
         wasm,
         archives,
         entry,
-        optional: Object.keys(manifest.packages),
+        optional: Object.keys(manifest.packages).filter((name) => !included.includes(name)),
       };
       worker.postMessage({ ...start, snapshot: saved, wantsSnapshot: Boolean(snapshot) && !saved });
       for (const message of attempt.setup) worker.postMessage(message);
@@ -131,7 +140,9 @@ export class Engine {
 
   #install(attempt, name) {
     const install = async () => {
-      const { packages } = await attempt.manifest;
+      const manifest = await attempt.manifest;
+      if (includedPackages(manifest, this.#options.entry).includes(name)) return;
+      const { packages } = manifest;
       if (!Object.hasOwn(packages, name)) throw explained(`Unknown package: ${name}`);
       // Python's own files get the connection first.
       // It then starts in the worker, while the page downloads and unpacks these.
@@ -212,6 +223,11 @@ export class Engine {
     this.#attempt = null;
     this.state.value = state;
   }
+}
+
+/** The optional packages that a worker with this entry module has from its start. */
+function includedPackages(manifest, entry) {
+  return manifest.entries?.[entry] ?? [];
 }
 
 function spawnWorker(source) {
