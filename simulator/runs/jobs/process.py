@@ -8,6 +8,7 @@ import sys
 import time
 from collections.abc import Callable, Generator
 from contextlib import suppress
+from math import inf
 from multiprocessing.connection import Connection
 from pathlib import Path
 
@@ -59,7 +60,7 @@ class JobProcess:
         self._code: int | None = None
         self._start: Usage | None = None
         self._latest = Usage(0, 0, 0)
-        self._used_at = time.monotonic()
+        self._used_at = self._checked_at = time.monotonic()
         try:
             self.pid = self._fork(theirs.fileno(), watched) if fork else self._spawn(theirs.fileno(), watched, niceness)
         except OSError:
@@ -147,6 +148,8 @@ class JobProcess:
             if self._channel.poll(TICK_S):
                 break
             self._check(job, deadline)
+        if time.monotonic() - self._checked_at > TICK_S:  # a job that is never silent has a memory limit too
+            self._check(job, inf)
         try:
             kind, value = self._channel.recv()
         except (EOFError, OSError):
@@ -158,7 +161,7 @@ class JobProcess:
 
     def _check(self, job: Job, deadline: float) -> None:
         """Enforce the limits from the parent. This is the only memory check where the kernel does not enforce RLIMIT_DATA."""
-        now = usage(self.pid)
+        now, self._checked_at = usage(self.pid), time.monotonic()
         self._latest = now if now.resident else self._latest
         if self._start and now.private > max(job.limits.memory_mb * MB, self._start.private + LEAST_HEADROOM):
             raise OutOfMemory
