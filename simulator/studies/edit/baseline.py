@@ -32,7 +32,7 @@ from simulator.studies.stress.pools.plan import narrow_tests
 from simulator.studies.stress.request import StressRequest
 from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.stress.verdict.log_gaps import describe_gap
-from simulator.studies.study import Inputs, Limits
+from simulator.studies.study import Beat, Inputs, Limits
 
 _ONLY_WORKERS = N_("The log shows the rate and the service times. Only the workers can be stated with it.")
 
@@ -47,7 +47,8 @@ class LogFile(NamedTuple):
 class PlannedPool:
     """A pool of the base with its conditions. key: stands for it in requests. Raises Mistake if it cannot be tested."""
 
-    def __init__(self, key: str, base: BasePool, inputs: Inputs, request: StressRequest) -> None:
+    def __init__(self, key: str, base: BasePool, inputs: Inputs, request: StressRequest, beat: Beat) -> None:
+        self._beat = beat
         self.key, self.base, self.document, self.inputs = key, base, base.document, inputs
         self.name, self.request = write_name(base.setup.upstream), request
         plan = plan_strategies(self.document, request, self.inputs, Limits(), compares=False)
@@ -58,7 +59,7 @@ class PlannedPool:
     @cached_property
     def pilot(self) -> Setup:
         """The load, and the servers to hit. It takes a few runs."""
-        return run_setup(self.document, self.details, Runner.from_plan(self.details, self.inputs, lambda: None), self.inputs)
+        return run_setup(self.document, self.details, Runner.from_plan(self.details, self.inputs, self._beat), self.inputs)
 
     @cached_property
     def checks(self) -> list[PlannedTest]:
@@ -72,14 +73,14 @@ class PlannedPool:
 class Baseline:
     """The base, read once for any number of edits. Raises Mistake, with the field "log" if the log cannot support a verdict.
 
-    pools: the busiest first. refused: why a pool in use cannot be tested, by its name.
+    pools: the busiest first. refused: why a pool in use cannot be tested, by its name. beat: may raise to cancel a pilot.
     """
 
-    def __init__(self, version: Version, log: LogFile | None, request: EditRequest) -> None:
+    def __init__(self, version: Version, log: LogFile | None, request: EditRequest, beat: Beat = lambda: None) -> None:
         self.version, self.request = version, request
         self.log_name = log.name if log else ""
         self.setup = version.read(request.upstream)
-        self._log = log
+        self._log, self._beat = log, beat
         self._rehashed: dict[str, Mapping[str, logs.Recording]] = {}
         split = _read_log(log, self.setup, request) if log else None
         imported = combined(Options(), None, split, self.setup)
@@ -98,7 +99,7 @@ class Baseline:
             base = BasePool(setup, document, next(iter(inputs.values()), None), partial(self._hash_keys, setup.upstream))
             try:
                 own = narrow_tests(document, request) if setups[1:] else request
-                self.pools.append(PlannedPool(format_key(index), base, inputs, own))
+                self.pools.append(PlannedPool(format_key(index), base, inputs, own, self._beat))
             except Mistake as error:
                 self.refused[setup.upstream] = error
         if not self.pools:

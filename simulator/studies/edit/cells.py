@@ -17,6 +17,7 @@ from simulator.studies.stress.balancer.plan import Details
 from simulator.studies.stress.balancer.server_fault import find_server_fault
 from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.study import Beat, Inputs
+from simulator.systems.load_balancer.observation import Observation
 
 CHECK_SEEDS = 4
 """No table shows a check, so it gets only the seeds that a clear difference needs."""
@@ -69,13 +70,15 @@ def _build_cell(pool: PoolVariant, test: PlannedTest, most_seeds: int | None) ->
     return Cell(sha256(identity.encode()).hexdigest(), scenario, details, test, seeds, watched, is_check, pool.edited.inputs)
 
 
-def compute_cell(cell: Cell, beat: Beat = lambda: None) -> Outcome:
-    """beat: is called often, and may raise to cancel the work."""
+def compute_cell(cell: Cell, beat: Beat = lambda: None, runs: list[Observation] | None = None) -> Outcome:
+    """beat: is called often, and may raise to cancel the work. runs: those of its first seeds, if known. The others are appended."""
     runner = Runner.from_plan(cell.details, cell.inputs, beat, test=cell.test)
     objective = Objective.model_validate(cell.details["objective"])
     if cell.is_check:
         totals = runner.count(cell.scenario, cell.seeds)
         return Outcome(Score(summarise_runs(totals, runner.add_up(totals), objective)), None)
-    runs = runner.observe(cell.scenario, cell.seeds, cell.watched)
+    runs = [] if runs is None else runs
+    runs += runner.observe(cell.scenario, cell.seeds[len(runs) :], cell.watched)
+    runs = runs[: len(cell.seeds)]
     result = runner.condense(cell.scenario, runs, cell.watched)
     return Outcome(Score(summarise_runs([run.totals for run in runs], result, objective)), result)

@@ -134,6 +134,8 @@ class EditorSocket:
         try:
             self._admit(message.kind, size)
         except Mistake as error:
+            if message.kind == "open" and self._editor:  # later edits must not be compared with the former base
+                self._editor.dismiss()
             return self._say(json.dumps({"id": message.id, "error": self._describe(error)}))
         order = Ask(message.id, message.kind, b"".join(parts))
         if self._editor is None:

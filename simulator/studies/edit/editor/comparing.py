@@ -10,10 +10,11 @@ from simulator.studies.edit.cells import Cell
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.editor.bodies import read_conditions, read_log, read_version
 from simulator.studies.edit.editor.marks import describe_marks
-from simulator.studies.edit.editor.session import Allowance, Body, Replies, Session
+from simulator.studies.edit.editor.session import Allowance, Body, Replies, Runs, Session
 from simulator.studies.edit.opening import list_loads
 from simulator.studies.edit.variants import Variant
 from simulator.studies.edit.verdict.result import describe_comparison
+from simulator.systems.load_balancer.observation import Observation
 
 _TOO_MANY_RUNS = N_("The table needs {count:,} runs, but your limit is {most:,}. Test fewer pools.")
 _TOO_MANY_REQUESTS = N_("The table needs about {count:,} requests, but your limit is {most:,}. Use less load, or test fewer pools.")
@@ -27,8 +28,11 @@ _WARM_UP = {
 def open_base(session: Session, body: Body) -> Replies:
     """body: {"files": {path: text}, "log": {"name", "content": base64} or null, "conditions": an EditRequest}."""
     session.baseline = session.base = session.comparison = None
-    baseline = Baseline(read_version(body), read_log(body, session.allowance.log_bytes), read_conditions(body))
+    baseline = Baseline(read_version(body), read_log(body, session.allowance.log_bytes), read_conditions(body), session.beat)
     check_cost(baseline, session.allowance)
+    for pool in baseline.pools:
+        yield None
+        _ = pool.pilot  # here rather than all at once in the first edit, so that the work can be dropped
     session.baseline, session.base = baseline, Variant(baseline, baseline.version)
     yield {"product": baseline.setup.product}
 
@@ -70,24 +74,35 @@ def check_cost(baseline: Baseline, allowance: Allowance) -> None:
 def _report_stages(session: Session, comparison: Comparison) -> Replies:
     """A result is sent only when there is something to wait for."""
     reported = "preview"
+    runs: Runs = {}
     for cells in comparison.list_stages(has_preview=True):
         if comparison.stage != reported and (cells or comparison.stage == "lines"):
             reported = comparison.stage
             yield _report(comparison)
         yield None
         if comparison.stage in ("preview", "table"):
-            yield from _fill_rows(session, comparison, cells)
+            runs = runs or _share_runs(comparison)
+            yield from _fill_rows(session, comparison, cells, runs)
         else:
             yield from session.compute(cells)
 
 
-def _fill_rows(session: Session, comparison: Comparison, cells: Sequence[Cell]) -> Replies:
+def _share_runs(comparison: Comparison) -> Runs:
+    """A preview and its cell get one list, so that their first seed is run once."""
+    final = {(pair.pool, pair.test["key"]): pair.edited.key for pair in comparison.tests}
+    runs: dict[str, list[Observation]] = {}
+    for preview in comparison.previews:
+        runs[final[preview.pool, preview.test["key"]]] = runs.setdefault(preview.edited.key, [])
+    return runs
+
+
+def _fill_rows(session: Session, comparison: Comparison, cells: Sequence[Cell], runs: Runs) -> Replies:
     """A result describes all rows, so the portions double: with many pools, one for each row would cost more than the runs."""
     done, portion = 0, len(cells[0].details["tests"]) if cells else 0
     while done < len(cells):
         if done:
             yield _report(comparison)
-        yield from session.compute(cells[done : done + portion])
+        yield from session.compute(cells[done : done + portion], runs)
         done = portion = done + portion
 
 

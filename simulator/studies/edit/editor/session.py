@@ -12,10 +12,13 @@ from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.variants import Variant
 from simulator.studies.fix.tasks import Task
 from simulator.studies.study import Beat, TaskResult
+from simulator.systems.load_balancer.observation import Observation
 
 Body = Mapping[str, object]
 Replies = Iterator[Mapping[str, object] | None]
 """JSON for the page, in the active language. None marks a moment at which the caller may drop the work or turn to another request."""
+Runs = Mapping[str, list[Observation]]
+"""By the key of a cell, the runs of its first seeds. Computing it appends the others."""
 
 HANDLERS = {
     "warm": "comparing:warm_up",
@@ -66,11 +69,11 @@ class Session:
             raise Mistake("", N_("Open a configuration first."), status=409)
         return self.comparison
 
-    def compute(self, cells: Iterable[Cell]) -> Iterator[None]:
+    def compute(self, cells: Iterable[Cell], runs: Runs | None = None) -> Iterator[None]:
         """Add the outcomes of those that have none yet."""
         for cell in cells:
             if cell.key not in self.outcomes:
-                self.outcomes[cell.key] = compute_cell(cell, self.beat)
+                self.outcomes[cell.key] = compute_cell(cell, self.beat, runs.get(cell.key) if runs else None)
                 yield
 
     def drop_old_cells(self) -> None:
