@@ -2,6 +2,7 @@
 
 routing.py checks the origin and the session, and consumer.py serves one browser, whose messages messages.py validates. The consumer is
 plain ASGI, because Channels' consumers cost a task and a thread hop for each message. It handles closing and cleanup itself.
+editor.py is a second socket, for the page "Test a config".
 
 For each watched run it keeps a subscription, whose send window chooses the next segment: the one needed first, none that the browser
 holds, and at most four unacknowledged. Workers announce only segment counts, and the data comes from the database.
