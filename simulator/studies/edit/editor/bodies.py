@@ -3,7 +3,7 @@
 from base64 import b64decode
 from collections.abc import Mapping
 from io import BytesIO
-from typing import Annotated, cast
+from typing import Annotated
 
 from pydantic import Field, JsonValue
 
@@ -46,7 +46,7 @@ class Opening(Part):
 
 def read_version(body: Mapping[str, object]) -> Version:
     """The `files` of a request. Raises Mistake."""
-    files = cast(Files, checked(Files, _select(body, "files"))).files
+    files = checked(Files, _select(body, "files")).files
     if sum(len(text.encode()) for text in files.values()) > MAX_BYTES:
         raise Mistake("files", Phrase(N_("The files must be at most {most} MB in total."), most=MAX_BYTES // MB), status=413)
     return Version(files)
@@ -55,7 +55,7 @@ def read_version(body: Mapping[str, object]) -> Version:
 def read_log(body: Mapping[str, object], most_bytes: int) -> LogFile | None:
     """Raises Mistake with the field "log"."""
     try:
-        log = cast(Opening, checked(Opening, _select(body, "log"))).log
+        log = checked(Opening, _select(body, "log")).log
         content = b64decode(log.content, validate=True) if log else b""
     except Mistake as error:
         raise Mistake("log", error.sentence) from None
@@ -68,7 +68,7 @@ def read_log(body: Mapping[str, object], most_bytes: int) -> LogFile | None:
 
 def read_conditions(body: Mapping[str, object]) -> EditRequest:
     """The `objective` may also be text, such as "p99 <= 400 ms". Raises Mistake."""
-    conditions: dict[str, object] = dict(cast(Opening, checked(Opening, _select(body, "conditions"))).conditions or {})
+    conditions: dict[str, object] = dict(checked(Opening, _select(body, "conditions")).conditions or {})
     if isinstance(text := conditions.get("objective"), str):
         conditions["objective"] = parse_slo(text) if text.strip() else None
     return read_request(conditions)
