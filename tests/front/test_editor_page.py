@@ -166,6 +166,15 @@ def test_a_later_file_joins_both_versions_and_a_known_one_is_an_edit(page, edito
     assert editor.answer_edit() == FILES | {"extra.conf": "gzip off;", "sites/shop.conf": REMEDIED["sites/shop.conf"]}
 
 
+def test_text_pasted_beside_the_editor_replaces_nothing_unless_it_is_a_log(page, editor):
+    editor.start()
+    paste(page, "a word")
+    expect(page.locator(".config-notices .note")).to_be_visible()
+    paste(page, LOG.decode())
+    assert editor.answer("open")["log"]["name"] == "access.log"
+    assert editor.answer_edit() == FILES
+
+
 def test_arrows_switch_files_and_escape_lets_tab_leave(page, editor):
     editor.start()
     page.get_by_role("tab", name="nginx.conf").press("ArrowRight")

@@ -168,7 +168,10 @@ export class Analysis {
     if (this.#replaceUnreadBase()) return;
     // Its line is one of the base, which may not be the text on the screen.
     const isShown = this.#draft.base.peek()[error.file] === this.#draft.files.peek()[error.file];
-    this.#report(isShown ? error : { ...error, file: null, line: null });
+    if (isShown && error.file) return this.#report(error);
+    const isInBase = this.#isBaseInvalid && this.#draft.state.peek().isBaseRead;
+    const message = isInBase ? t("In the original: {message}", error) : error.message;
+    this.#report({ ...error, message, file: null, line: null, isInBase });
   }
 
   /** Until a text can be read, the latest one is the original. Returns whether it changed. */

@@ -2,6 +2,7 @@
 
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
+import { listPasted } from "./arrivals.js";
 import { compareStrategies, describeTransfer, openStage } from "./bridge.js";
 import { Head, Notices } from "./head.js";
 import { findNote } from "./note.js";
@@ -14,7 +15,7 @@ import { TextPanel } from "./text_panel.js";
 export function Columns({ workspace }) {
   const { connection } = workspace;
   const { draft, analysis } = workspace.current.value;
-  const editor = useMemo(() => new TextEditor(draft), []);
+  const editor = useMemo(() => new TextEditor(draft, (text) => workspace.add(listPasted(text))), []);
   const [column, setColumn] = useState("text");
   const [chosen, setChosen] = useState(null);
   const [result, error] = [analysis.result.value, analysis.error.value];
@@ -42,7 +43,10 @@ export function Columns({ workspace }) {
     return { connection, base, files, ...analysis.getInputs() };
   };
   const hint = describeTransfer(analysis.getInputs().log);
-  useEffect(() => () => editor.destroy(), []);
+  useLayoutEffect(() => {
+    if (draft.beganEmpty) editor.takeFocus(); // the control that had it is gone
+    return () => editor.destroy();
+  }, []);
   useEffect(() => void (note?.is_pending && analysis.completeNote(note)), [note]);
   useUndoKeys(draft);
   useReveal(draft, chosen, error?.line ? error : note, reveal);

@@ -35,6 +35,7 @@ export class Draft {
 
   constructor(state = EMPTY) {
     this.state.value = state;
+    this.beganEmpty = this.isEmpty.peek();
     this.tab.value = listChangedPaths(state.base, state.files)[0] ?? this.#findFirstTab();
   }
 
@@ -106,8 +107,10 @@ export class Draft {
 
   #travel(from, to) {
     if (from.length === 0) return;
-    to.push(this.state.value);
-    this.#show({ ...from.pop(), conditions: this.conditions.value });
+    const [now, state] = [this.state.value, from.pop()];
+    const { isBaseRead } = state.base === now.base ? now : state;
+    to.push(now);
+    this.#show({ ...state, conditions: now.conditions, isBaseRead });
   }
 
   /** Moves to a file that changes, so that nothing changes unseen. */

@@ -12,17 +12,32 @@ const MARKS = Object.fromEntries(
     cm.Decoration.mark({ class: `config-${name}` }),
   ]),
 );
-const matcher = new cm.MatchDecorator({
+const MAX_INDENT = 24;
+
+export const highlighting = decorateMatches({
   regexp: new RegExp([COMMENT, STRING, KEYWORD].join("|"), "g"),
   decoration: ({ groups }) => MARKS[Object.keys(MARKS).find((name) => groups[name])],
 });
 
-export const highlighting = cm.ViewPlugin.define(
-  (view) => ({
-    decorations: matcher.createDeco(view),
-    update(update) {
-      this.decorations = matcher.updateDeco(update, this.decorations);
-    },
-  }),
-  { decorations: (plugin) => plugin.decorations },
-);
+/** The rest of a wrapped line starts right of its indentation, so that blocks keep their shape. */
+export const hangingIndent = decorateMatches({
+  regexp: /^ +/g,
+  decorate(add, from, to) {
+    const width = Math.min(MAX_INDENT, to - from + 2);
+    const style = `padding-left: ${width}ch; text-indent: -${width}ch`;
+    add(from, from, cm.Decoration.line({ attributes: { style } }));
+  },
+});
+
+function decorateMatches(options) {
+  const matcher = new cm.MatchDecorator(options);
+  return cm.ViewPlugin.define(
+    (view) => ({
+      decorations: matcher.createDeco(view),
+      update({ docChanged, viewportChanged }) {
+        if (docChanged || viewportChanged) this.decorations = matcher.createDeco(view);
+      },
+    }),
+    { decorations: (plugin) => plugin.decorations },
+  );
+}

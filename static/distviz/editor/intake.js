@@ -15,10 +15,11 @@ const UNRELATED = new RegExp(
 );
 const PRIVATE_KEY = /^-----BEGIN [A-Z ]*PRIVATE KEY-----/;
 const LOG_LINE = /\d\d:\d\d:\d\d|\b1\d{9}(\b|\d{3})/;
+const CHINESE_WORD = /(?<![a-z\p{sc=Han}])\p{sc=Han}{2}/iu;
 const MAIN_FILE = /(^|\/)(nginx\.conf|haproxy\.cfg|envoy\.ya?ml|Caddyfile)$/;
 /** Only for the tab's label and the patch: the importer goes by the content. */
 const PASTED_NAMES = [
-  [/^[\s{"-]*(static_?resources|load_?assignment|lb_?policy)\b/im, "envoy.yaml"],
+  [/^[\s{"-]*(static_?resources|load_?assignment|lb_?policy)"?\s*:/im, "envoy.yaml"],
   [/^\s*\[+(http|tcp)\b/m, "dynamic.toml"],
   [/\bloadBalancer\b/i, "dynamic.yml"],
   [/^[ \t]*(reverse_proxy|php_fastcgi)\s/m, "Caddyfile"],
@@ -66,6 +67,14 @@ export async function isGzipped(file) {
   return first === 0x1f && second === 0x8b;
 }
 
+/** Most lines of a log have a time. */
+export function isLogText(text) {
+  const head = text.slice(0, HEAD_BYTES).split("\n");
+  const lines = head.filter((line) => line.trim() && !line.trim().startsWith("#"));
+  const timed = lines.filter((line) => LOG_LINE.test(line) && !line.trim().endsWith(";"));
+  return timed.length > 1 && timed.length > 0.6 * lines.length;
+}
+
 function removeTopFolder(chosen) {
   const top = chosen[0]?.path.match(/^[^/]*\//)?.[0];
   if (!top || !chosen.every(({ path }) => path.startsWith(top))) return chosen;
@@ -77,7 +86,7 @@ async function readFile({ path, file }) {
   if (ARCHIVE.test(path)) return { path, kind: "archive" };
   try {
     const head = await readHead(file);
-    if (isLog(path, head)) {
+    if (isNamedLikeLog({ path }) || isLogText(head)) {
       // A copy: the browser refuses to read a file that has grown since it was chosen.
       const content = await file.arrayBuffer();
       return { path: path || "access.log", kind: file.size ? "log" : "empty", content };
@@ -93,12 +102,6 @@ async function readFile({ path, file }) {
   }
 }
 
-function isLog(path, head) {
-  const lines = head.split("\n").filter((line) => line.trim() && !line.trim().startsWith("#"));
-  const timed = lines.filter((line) => LOG_LINE.test(line));
-  return isNamedLikeLog({ path }) || (timed.length > 1 && timed.length > 0.6 * lines.length);
-}
-
 /** UTF-16 is recognised by its BOM or its zero bytes, and invalid UTF-8 is read as a code page. */
 function decode(content) {
   const bytes = new Uint8Array(content);
@@ -112,7 +115,7 @@ function decode(content) {
   );
   // the last character of a head may be cut, and GB18030 makes one character of "é" and a letter
   const isClean = (text, index) =>
-    !text.slice(0, -1).includes("\ufffd") && (index !== 1 || /\p{sc=Han}{2}/u.test(text));
+    !text.slice(0, -1).includes("\ufffd") && (index !== 1 || CHINESE_WORD.test(text));
   return texts.find(isClean);
 }
 

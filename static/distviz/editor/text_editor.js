@@ -3,19 +3,23 @@
 import * as cm from "../../vendor/codemirror.js";
 import { listBasics } from "../controls/code_basics.js";
 import { annotate, annotations } from "./annotations.js";
-import { highlighting } from "./highlighting.js";
+import { hangingIndent, highlighting } from "./highlighting.js";
+import { isLogText } from "./intake.js";
 import { listChanges, toPlain } from "./texts.js";
 
 const fromDraft = cm.Annotation.define();
 
 export class TextEditor {
   #draft;
+  #onLog;
   #view = new cm.EditorView();
   #path = null;
   /** By path: the cursor and the scroll position of a file that is not shown. */
   #places = new Map();
 
-  constructor(draft) {
+  /** `onLog(text)` gets a log that is pasted into the text. */
+  constructor(draft, onLog) {
+    this.#onLog = onLog;
     this.#draft = draft;
     this.element = this.#view.dom;
   }
@@ -87,7 +91,9 @@ export class TextEditor {
     this.#path = path;
     const place = this.#places.get(path);
     const isUnchanged = place?.size === doc.length;
-    const selection = { anchor: isUnchanged ? place.head : 0 };
+    // A single line was typed on the empty page, and goes on here.
+    const start = doc.includes("\n") ? 0 : doc.length;
+    const selection = { anchor: isUnchanged ? place.head : start };
     const extensions = this.#listExtensions(path, doc);
     view.setState(cm.EditorState.create({ doc, selection, extensions }));
     view.setTabFocusMode(true);
@@ -101,6 +107,7 @@ export class TextEditor {
     return [
       listBasics([]),
       highlighting,
+      hangingIndent,
       annotations,
       cm.indentUnit.of(doc.match(/^(\t| {2,4})(?=[^\s#])/m)?.[1] ?? "    "),
       cm.EditorView.lineWrapping,
@@ -109,8 +116,12 @@ export class TextEditor {
         "aria-describedby": "config-keys",
         tabindex: "0",
       }),
-      // the browser's own menu
       cm.EditorView.domEventHandlers({
+        paste: ({ clipboardData }) => {
+          const text = clipboardData.getData("text/plain");
+          return isLogText(text) && (this.#onLog(text), true);
+        },
+        // from the browser's own menu
         beforeinput: ({ inputType }) => inputType in travel && (travel[inputType](), true),
         drop: ({ dataTransfer }) => dataTransfer.files.length > 0, // the page adds them as files
       }),

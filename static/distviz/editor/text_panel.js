@@ -159,7 +159,7 @@ function Footer({ draft, analysis, editor }) {
       ${label}
     </button>`;
   };
-  const isReadable = !analysis.error.value;
+  const canAdopt = !analysis.error.value || analysis.error.value.isInBase;
   const adopt = () => draft.useAsBase(t("This text is now the original"));
   return html`<div class="config-foot">
     <span role="status">${step}</span>
@@ -168,7 +168,7 @@ function Footer({ draft, analysis, editor }) {
       ${count ? tn("{count} line changed", "{count} lines changed", count) : t("Same as the original")}
     </span>
     ${count > 0 && link(t("Revert"), () => draft.revert(t("Edit reverted")))}
-    ${count > 0 && isReadable && link(t("Use as the original"), adopt)}
+    ${count > 0 && canAdopt && link(t("Use as the original"), adopt)}
     ${hasGrey && html`<span class="config-legend">${t("Grey lines do not affect the simulation")}</span>`}
   </div>`;
 }

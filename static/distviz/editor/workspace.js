@@ -68,6 +68,11 @@ export class Workspace {
     const { draft } = this.current.value;
     const { files, log, problems } = await sortFiles(chosen);
     this.notices.value = problems;
+    // Pasted text has no name, so it is not known which file it would replace.
+    if (!log && chosen[0]?.path === "" && !draft.isEmpty.value) {
+      this.notices.value = [t("To edit, paste into the text. For another configuration, start over.")];
+      return;
+    }
     if (log || Object.keys(files).length > 0) draft.add({ files, log }, t("Files added"));
   }
 

@@ -6,7 +6,7 @@ from functools import partial
 from pathlib import Path
 
 from tests.manual_pages import DOCS, TEXTS
-from tests.tools.doc_pictures import exploring, importing, interactive_site, systems, teaching
+from tests.tools.doc_pictures import editing, exploring, importing, interactive_site, systems, teaching
 from tests.tools.doc_pictures.visit import Visit
 
 FOLDER = DOCS / "images"
@@ -31,6 +31,7 @@ RECIPES: dict[str, Callable[[Visit], bytes]] = {
     "what-if.webp": importing.map_recovery,
     "import-logs.webp": importing.preview_log,
     "predictions.webp": importing.predict_change,
+    "test-a-config.webp": editing.edit_sample,
     "stress-test.webp": importing.run_stress_test,
     "find-a-fix.webp": importing.find_fix,
     "check-a-history.webp": importing.check_history,
