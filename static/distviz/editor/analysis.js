@@ -205,7 +205,8 @@ export class Analysis {
   #showNotes(notes, files) {
     const { list, files: before } = this.notes.peek();
     const known = before === files ? list : [];
-    const choose = (note) => (note.is_pending && known.find((one) => isSameCell(one, note))) || note;
+    const choose = (note) =>
+      (note.is_pending && known.find((one) => isSameCell(one, note))) || note;
     this.notes.value = { list: notes.map(choose), files };
   }
 

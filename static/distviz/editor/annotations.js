@@ -38,7 +38,9 @@ function buildLayer(items, doc) {
     lines.push(cm.Decoration.line({ class: className }).range(from));
     gutter.push(new GutterClass(className).range(from));
     if (block)
-      lines.push(cm.Decoration.widget({ widget: new Block(block), block: true, side: 1 }).range(to));
+      lines.push(
+        cm.Decoration.widget({ widget: new Block(block), block: true, side: 1 }).range(to),
+      );
   }
   return { lines: cm.Decoration.set(lines, true), gutter: cm.RangeSet.of(gutter, true) };
 }

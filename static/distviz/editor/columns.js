@@ -15,7 +15,10 @@ import { TextPanel } from "./text_panel.js";
 export function Columns({ workspace }) {
   const { connection } = workspace;
   const { draft, analysis } = workspace.current.value;
-  const editor = useMemo(() => new TextEditor(draft, (text) => workspace.add(listPasted(text))), []);
+  const editor = useMemo(
+    () => new TextEditor(draft, (text) => workspace.add(listPasted(text))),
+    [],
+  );
   const [column, setColumn] = useState("text");
   const [chosen, setChosen] = useState(null);
   const [result, error] = [analysis.result.value, analysis.error.value];

@@ -31,7 +31,8 @@ export function Head({ workspace, row, compare, compareHint }) {
   const download = async () => {
     const { name, text } = await analysis.askPatch();
     if (text) saveText(name, text, "text/x-diff");
-    else workspace.notices.value = [t("There is no patch yet: the text is the same as the original.")];
+    else
+      workspace.notices.value = [t("There is no patch yet: the text is the same as the original.")];
   };
   return html`<header class="stress-head config-head">
     <h1>${t("Test a configuration")}</h1>

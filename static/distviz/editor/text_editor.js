@@ -87,7 +87,11 @@ export class TextEditor {
   #switchTo(path, doc) {
     const view = this.#view;
     const { head } = view.state.selection.main;
-    this.#places.set(this.#path, { head, scroll: view.scrollSnapshot(), size: view.state.doc.length });
+    this.#places.set(this.#path, {
+      head,
+      scroll: view.scrollSnapshot(),
+      size: view.state.doc.length,
+    });
     this.#path = path;
     const place = this.#places.get(path);
     const isUnchanged = place?.size === doc.length;

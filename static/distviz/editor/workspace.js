@@ -70,7 +70,9 @@ export class Workspace {
     this.notices.value = problems;
     // Pasted text has no name, so it is not known which file it would replace.
     if (!log && chosen[0]?.path === "" && !draft.isEmpty.value) {
-      this.notices.value = [t("To edit, paste into the text. For another configuration, start over.")];
+      this.notices.value = [
+        t("To edit, paste into the text. For another configuration, start over."),
+      ];
       return;
     }
     if (log || Object.keys(files).length > 0) draft.add({ files, log }, t("Files added"));
