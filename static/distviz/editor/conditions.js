@@ -28,7 +28,7 @@ export function Conditions({ workspace, row }) {
     >
       ${
         hasLog
-          ? t("The log shows the rate and the service times, but not the workers.")
+          ? t("The log shows the rate and the service times. Enter the workers if you know them.")
           : html`${t("Replace a guess if you know the real number.")}${" "}
               <button type="button" class="config-link" onClick=${addLog}>
                 ${t("Add an access log")}
@@ -51,7 +51,8 @@ function listTrafficFields(inputs, stated, hasLog) {
     .filter(([key]) => !hasLog || key === "workers")
     .map(([key, { label, ...node }]) => {
       const input = inputs.find((one) => one.key === key);
-      return { key, label, node, value: stated?.[key], placeholder: input?.value };
+      const placeholder = input ? number(input.value, 2) : t("automatic");
+      return { key, label, node, value: stated?.[key], placeholder };
     });
 }
 
@@ -128,7 +129,7 @@ function ChipForm({ label, fields, finish, canReset, children }) {
           node=${node}
           value=${values[key]}
           required=${isRequired}
-          placeholder=${placeholder && number(placeholder, 2)}
+          placeholder=${placeholder}
           change=${(value) => setValues((before) => ({ ...before, [key]: value }))}
         />
       </label>`,

@@ -109,7 +109,7 @@ export class TextEditor {
     const draft = this.#draft;
     const travel = { historyUndo: () => draft.undo(), historyRedo: () => draft.redo() };
     return [
-      listBasics([]),
+      listBasics([{ key: "Enter", run: enterBlock }]),
       highlighting,
       hangingIndent,
       annotations,
@@ -135,4 +135,15 @@ export class TextEditor {
       }),
     ];
   }
+}
+
+/** A new first line of a block is indented like the line below it. Otherwise Enter is as usual. */
+function enterBlock(view) {
+  const { doc, selection } = view.state;
+  const line = doc.lineAt(selection.main.from);
+  if (!selection.main.empty || selection.main.from < line.to || line.number === doc.lines) return false;
+  const [own, below] = [line, doc.line(line.number + 1)].map(({ text }) => text.match(/^\s*/)[0]);
+  if (below.length <= own.length) return false;
+  view.dispatch(view.state.replaceSelection(`\n${below}`), { scrollIntoView: true });
+  return true;
 }

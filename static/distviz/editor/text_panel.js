@@ -163,10 +163,10 @@ function Footer({ draft, analysis, editor }) {
   const adopt = () => draft.useAsBase(t("This text is now the original"));
   return html`<div class="config-foot">
     <span role="status">${step}</span>
-    ${draft.canUndo.value && link(t("Undo"), () => draft.undo())}
     <span>
       ${count ? tn("{count} line changed", "{count} lines changed", count) : t("Same as the original")}
     </span>
+    ${draft.canUndo.value && link(t("Undo"), () => draft.undo())}
     ${count > 0 && link(t("Revert"), () => draft.revert(t("Edit reverted")))}
     ${count > 0 && canAdopt && link(t("Use as the original"), adopt)}
     ${hasGrey && html`<span class="config-legend">${t("Grey lines do not affect the simulation")}</span>`}
