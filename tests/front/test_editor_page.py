@@ -108,6 +108,19 @@ def test_an_outdated_remedy_does_not_overwrite_typing(page, editor):
     assert editor.answer_edit()["sites/shop.conf"] == SHOP + "# mine"
 
 
+def test_a_note_above_the_cursor_does_not_move_it(page, editor):
+    editor.start({"sites/shop.conf": SHOP + "\n" * 6})
+    page.set_viewport_size({"width": 1280, "height": 620})
+    editor.append("# here" + "\n" * 20)
+    line = page.locator(".cm-line", has_text="# here")
+    line.click()
+    page.locator(".cm-scroller").evaluate("(scroller) => (scroller.scrollTop = 40)")
+    top = line.bounding_box()["y"]
+    editor.answer_edit({"notes": [make_note()]})
+    expect(page.get_by_role("note")).to_be_attached()
+    assert line.bounding_box()["y"] == pytest.approx(top, abs=2)
+
+
 def test_a_selected_cell_gets_its_note_and_the_keyboard_reaches_apply(page, editor):
     place = {"file": "nginx.conf", "line": 1}
     editor.start(FILES, {"notes": [make_note(), make_note("none", **place, remedy=None, is_pending=True)]})

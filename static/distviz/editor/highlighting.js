@@ -12,7 +12,7 @@ const MARKS = Object.fromEntries(
     cm.Decoration.mark({ class: `config-${name}` }),
   ]),
 );
-const MAX_INDENT = 24;
+const MAX_INDENT = 18;
 
 export const highlighting = decorateMatches({
   regexp: new RegExp([COMMENT, STRING, KEYWORD].join("|"), "g"),

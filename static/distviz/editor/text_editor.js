@@ -40,9 +40,13 @@ export class TextEditor {
     });
   }
 
-  /** See annotations.js. */
+  /** See annotations.js. A note above the cursor does not move the line that is being typed. */
   annotate(layer, items) {
-    this.#view.dispatch({ effects: annotate(layer, items) });
+    const view = this.#view;
+    const findCursor = () => view.coordsAtPos(view.state.selection.main.head)?.top;
+    const before = layer === "note" && view.hasFocus ? findCursor() : undefined;
+    view.dispatch({ effects: annotate(layer, items) });
+    if (before !== undefined) view.scrollDOM.scrollTop += (findCursor() ?? before) - before;
   }
 
   /** Scrolls only the editor, never the page. Resolves when the line is drawn. */
@@ -141,7 +145,8 @@ export class TextEditor {
 function enterBlock(view) {
   const { doc, selection } = view.state;
   const line = doc.lineAt(selection.main.from);
-  if (!selection.main.empty || selection.main.from < line.to || line.number === doc.lines) return false;
+  if (!selection.main.empty || selection.main.from < line.to || line.number === doc.lines)
+    return false;
   const [own, below] = [line, doc.line(line.number + 1)].map(({ text }) => text.match(/^\s*/)[0]);
   if (below.length <= own.length) return false;
   view.dispatch(view.state.replaceSelection(`\n${below}`), { scrollIntoView: true });
