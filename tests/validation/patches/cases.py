@@ -12,7 +12,6 @@ REPEATS = 3
 USERS = 200
 WORK_SIGMA = 0.5
 """Of the lognormal service times."""
-BURST_AT_S, BURST_S, BURST_FACTOR = 10, 2, 3
 STREAM_S = 26
 NOT_IDEMPOTENT = ("POST", "PATCH")
 
@@ -30,11 +29,20 @@ class Request(NamedTuple):
 
 
 class Fault(NamedTuple):
-    """Of the first server."""
+    """Of the first server. next_after_s: if it is set, the other servers follow at this interval."""
 
     kind: str
     at_s: float = 5
     duration_s: float = 15
+    next_after_s: float | None = None
+
+
+class Surge(NamedTuple):
+    """factor: of the usual load."""
+
+    factor: float
+    duration_s: float
+    at_s: float = 10
 
 
 class Case(NamedTuple):
@@ -43,7 +51,7 @@ class Case(NamedTuple):
     duration_s: float = 30
     load: float = 1
     fault: Fault | None = None
-    has_burst: bool = False
+    surge: Surge | None = None
     list_added: Callable[[Setup], list[Request]] | None = None
 
 
@@ -51,8 +59,8 @@ def draw_requests(setup: Setup, case: Case, seed: str) -> list[Request]:
     """In the order of their arrival."""
     rng = random.Random(seed)
     arrivals = list(_draw_arrivals(rng, setup.rate_per_s * case.load, 0, case.duration_s))
-    if case.has_burst:
-        arrivals += _draw_arrivals(rng, setup.rate_per_s * (BURST_FACTOR - 1), BURST_AT_S, BURST_AT_S + BURST_S)
+    if surge := case.surge:
+        arrivals += _draw_arrivals(rng, setup.rate_per_s * (surge.factor - 1), surge.at_s, surge.at_s + surge.duration_s)
     requests = [_draw_usual(rng, setup, at_s) for at_s in arrivals]
     if case.list_added:
         requests += case.list_added(setup)
@@ -101,7 +109,7 @@ def _list_burst_of_errors(setup: Setup) -> list[Request]:
 
 CASES = {kind: Case(fault=Fault(kind)) for kind in FAULTS} | {
     "none": Case(),
-    "burst": Case(has_burst=True),
+    "burst": Case(surge=Surge(3, 2)),
     "streams": Case(list_added=_list_streams),
     "upload": Case(list_added=_list_uploads),
     "export": Case(duration_s=60, list_added=_list_exports),

@@ -11,7 +11,7 @@ from pathlib import Path
 from time import monotonic
 from typing import NamedTuple
 
-from tests.validation.patches.cases import NOT_IDEMPOTENT, Case, Request, draw_requests
+from tests.validation.patches.cases import NOT_IDEMPOTENT, Case, Fault, Request, draw_requests
 from tests.validation.patches.client import Client, Exchange
 from tests.validation.patches.criteria import Counts
 from tests.validation.patches.deployment import list_arguments, move_ports, reserve_ports, write_files
@@ -56,7 +56,7 @@ def run_case(setup: Setup, files: Mapping[str, str], case: Case, seed: str, star
             _wait_for_routes(Client(loop, port, setup.host), setup, process, folder)
         _wait(loop, LEAD_S + PHASES_S * random.Random(f"{seed}/lead").random())
         client, logged_before = Client(loop, port, setup.host), log.stat().st_size
-        exchanges = _send_all(client, setup, case, requests, servers[0])
+        exchanges = _send_all(client, setup, case, requests, servers)
         _wait(loop, 0.3)  # the proxy logs a request after it has responded
         check_alive(process, folder)
         written = move_ports(log.read_bytes()[logged_before:].decode(), port, PLACEHOLDERS[0])
@@ -110,17 +110,23 @@ def _wait_for_routes(client: Client, setup: Setup, process: subprocess.Popen, fo
     raise RigError(f"{setup.name} did not serve {request.path} within {START_S} s; its last status was {probe.status}.")
 
 
-def _send_all(client: Client, setup: Setup, case: Case, requests: Sequence[Request], faulty: Server) -> list[Exchange]:
+def _send_all(client: Client, setup: Setup, case: Case, requests: Sequence[Request], servers: Sequence[Server]) -> list[Exchange]:
     """Returns when every request has ended or is overdue."""
     loop, start = client.loop, monotonic()
     exchanges = [Exchange(number, request, start + request.at_s) for number, request in enumerate(requests)]
     for exchange in exchanges:
         loop.at(exchange.due, partial(client.send, exchange))
-    if fault := case.fault:
-        loop.at(start + fault.at_s, partial(faulty.begin_fault, fault.kind))
-        loop.at(start + fault.at_s + fault.duration_s, faulty.end_fault)
+    if case.fault:
+        _schedule_fault(loop, case.fault, servers, start)
     long_ends_s = [request.at_s + request.work_s + GRACE_S for request in requests if request.kind != "usual"]
     deadline = start + max([case.duration_s + setup.late_s, *long_ends_s])
     loop.at(deadline, lambda: None)
     loop.run(lambda: (len(client.lags_s) == len(exchanges) and not client.open_requests) or monotonic() >= deadline)
     return exchanges
+
+
+def _schedule_fault(loop: Loop, fault: Fault, servers: Sequence[Server], start: float) -> None:
+    for number, server in enumerate(servers if fault.next_after_s else servers[:1]):
+        begin = start + fault.at_s + number * (fault.next_after_s or 0)
+        loop.at(begin, partial(server.begin_fault, fault.kind))
+        loop.at(begin + fault.duration_s, server.end_fault)

@@ -74,11 +74,11 @@ def list_names() -> list[str]:
     return sorted(file.parent.name for file in FOLDER.glob(f"setups/*/{SETTINGS}"))
 
 
-def read_setup(name: str) -> Setup:
+def read_setup(name: str, parent: Path = FOLDER / "setups", files_in: str | None = None) -> Setup:
     """Raises RigError if its setup.json is invalid."""
-    file = FOLDER / "setups" / name / SETTINGS
+    file = parent / name / SETTINGS
     try:
-        setup = Setup(name=name, **json.loads(file.read_text(encoding="utf-8")))
+        setup = Setup(**{"name": name, "files_in": files_in} | json.loads(file.read_text(encoding="utf-8")))
     except (json.JSONDecodeError, ValidationError) as error:
         raise RigError(f"{file}: {error}") from None
     if not set(setup.servers) <= set(PLACEHOLDERS[1:]):
