@@ -23,6 +23,7 @@ RULES = (
     (r"simulator/scenarios/course/", "course", "web browser/test_course"),
     (r"simulator/scenarios/exercises/", "maelstrom", "course browser/test_course"),
     (r"simulator/studies/stress/", "studies reports validation/stress", "runs web python_api terminal released"),
+    (r"simulator/studies/edit/", "studies reports validation/edits", "runs web python_api terminal released"),
     (r"simulator/studies/fix/", "studies validation/patches", "runs web python_api terminal released"),
     (r"simulator/studies/", "studies reports", "runs web python_api terminal released"),
     (r"simulator/conformance/", "conformance", "python_api terminal"),

@@ -6,6 +6,9 @@ from pathlib import Path
 
 from tests.validation import store
 from tests.validation.cases import SETUPS
+from tests.validation.edits.cases import EDITS
+from tests.validation.edits.measure import measure as measure_edits
+from tests.validation.edits.predict import predict_round
 from tests.validation.keep_alive import store as keep_alive
 from tests.validation.measure import OTHER_PROGRAMS, measure
 from tests.validation.patches import steps as patch_steps
@@ -42,7 +45,9 @@ def main() -> None:
     if not arguments.recorded:
         longest_first = [*OTHER_PROGRAMS, *sorted(SETUPS, key=lambda name: -SETUPS[name].runs * SETUPS[name].seconds)]
         patch_setups = {f"patch-{name}": name for name in list_names()}
-        names = selected([*longest_first, *keep_alive.CASES, *routes.CASES, *systems.CASES, *patch_setups, *TABLES], arguments.cases)
+        names = selected(
+            [*longest_first, *keep_alive.CASES, *routes.CASES, *systems.CASES, *patch_setups, "edits", *TABLES], arguments.cases
+        )
         try:
             if programs := [name for name in names if name in longest_first]:
                 measure(programs, arguments.parallel, arguments.raw)
@@ -52,12 +57,16 @@ def main() -> None:
                 slots.jobs_of(systems.CASES[name] for name in names if name in systems.CASES), min(arguments.parallel, slots.SLOTS)
             )
             _measure_patches([patch_setups[name] for name in names if name in patch_setups], arguments.parallel)
+            if "edits" in names:
+                measure_edits(list(EDITS.values()), arguments.parallel)
+                predict_round()
             _measure_stress_tables([name for name in names if name in TABLES], arguments.parallel)
         except RigError as error:
             raise SystemExit(str(error)) from None
     set_up_django()  # only now, so that the measuring processes are forked from a small one
     from tests.validation import compare, report
     from tests.validation.applications import report as applications
+    from tests.validation.edits import report as edits
     from tests.validation.patches import report as patches
     from tests.validation.services import report as services
     from tests.validation.stress import report as stress
@@ -70,7 +79,7 @@ def main() -> None:
     except (compare.ObsoleteMeasurementError, ObsoleteRunError) as error:
         raise SystemExit(str(error)) from None
     of_traces = applications.format_section(applications.evaluate_all()) + services.section(what_ifs)
-    report.write(results, stress.write_section(tables, stress_runs) + patches.write_section() + of_traces)
+    report.write(results, stress.write_section(tables, stress_runs) + edits.write_section() + patches.write_section() + of_traces)
     scores = [stress.format_score(table, stress_runs) for table in tables]
     print(*report.target_rows(results), *scores, services.score_table(what_ifs), f"Wrote {report.PAGE}.", sep="\n")
 

@@ -40,7 +40,7 @@ def write_section() -> str:
         patch_held_out=_format_results({setup.name: store.load_first(setup) for setup in setups if setup.held_out}),
         patch_tuned=_format_results({setup.name: store.load_latest(setup) for setup in setups}),
         patch_harmful="\n".join(
-            _format_row(name, _format_changes(result), _format_harms(result)) for name, result in load_harmful().items()
+            format_row(name, _format_changes(result), _format_harms(result)) for name, result in load_harmful().items()
         ),
         patch_setups="\n".join(map(_format_setup, setups)),
         patch_repeats=REPEATS,
@@ -84,13 +84,13 @@ def _format_results(results: Mapping[str, Result | None]) -> str:
     if not any(results.values()):
         return NO_RESULT
     met = sum(is_met(result) for result in results.values() if result)
-    rows = [_format_row("Setup", "Default patch", "Five faults, %", "Harm", "Met"), "|---" * 5 + "|"]
+    rows = [format_row("Setup", "Default patch", "Five faults, %", "Harm", "Met"), "|---" * 5 + "|"]
     for name, result in results.items():
         if result:
             verdict = "yes" if is_met(result) else "**no**"
-            rows.append(_format_row(name, _format_changes(result), _format_faults(result), _format_harms(result), verdict))
+            rows.append(format_row(name, _format_changes(result), _format_faults(result), _format_harms(result), verdict))
         else:
-            rows.append(_format_row(name, "Not measured", "–", "–", "–"))
+            rows.append(format_row(name, "Not measured", "–", "–", "–"))
     return "\n".join([f"{met} of {len(results)} meet both criteria.", "", *rows])
 
 
@@ -113,9 +113,9 @@ def _format_setup(setup: Setup) -> str:
     before = store.load(store.locate(setup, "before"))
     versions = sorted({run["version"] for run in before.runs.values()}) if before else []
     product = " ".join([PRODUCTS[setup.proxy], *versions])
-    return _format_row(setup.name, product, setup.summary, setup.workers, f"{setup.rate_per_s:g}")
+    return format_row(setup.name, product, setup.summary, setup.workers, f"{setup.rate_per_s:g}")
 
 
-def _format_row(*cells: object) -> str:
+def format_row(*cells: object) -> str:
     """A cell may quote an error message."""
     return "| " + " | ".join(str(cell).replace("|", "\\|") for cell in cells) + " |"

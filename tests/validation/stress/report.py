@@ -5,8 +5,8 @@ from statistics import median
 from string import Template
 
 from simulator.studies.stress.verdict.measures import format_share
+from tests.validation.edits.report import HEADING as NEXT_HEADING
 from tests.validation.measure import LATE_MS, REPEATS
-from tests.validation.patches.report import HEADING as NEXT_HEADING
 from tests.validation.services.report import TEMPLATE
 from tests.validation.stress import store
 from tests.validation.stress.cases import OWN, TESTS
