@@ -46,7 +46,7 @@ class Worker:
     start_lock: AbstractContextManager = NO_LOCK
 
 
-def list_jobs(setup: Setup, file: Path, cases: Iterable[str], defined: Mapping[str, Case] = CASES, repeats: int = REPEATS) -> list[Job]:
+def list_jobs(setup: Setup, file: Path, cases: Iterable[str], defined: Mapping[str, Case] = CASES, repeats: int | None = None) -> list[Job]:
     """The runs that the series in `file` lacks, or that were made with another version of the proxy."""
     series = store.load(file)
     if series.failure:
@@ -54,7 +54,7 @@ def list_jobs(setup: Setup, file: Path, cases: Iterable[str], defined: Mapping[s
     programs.require({setup.proxy})
     done = {name for name, run in series.runs.items() if run["version"] == find_version(setup.proxy)}
     files = prepare_files(setup, series.diff)
-    jobs = (Job(setup, files, defined[case], store.name_run(case, repeat), file) for case in cases for repeat in range(repeats))
+    jobs = (Job(setup, files, defined[case], store.name_run(case, repeat), file) for case in cases for repeat in range(repeats or REPEATS))
     return [job for job in jobs if job.name not in done]
 
 
