@@ -33,6 +33,24 @@ def refuse_template(text: str) -> None:
         raise syntax_error("", text.count("\n", 0, tag.start()) + 1, TEMPLATE)
 
 
+def locate_unpaired(text: str, line: int) -> int:
+    """For a text whose braces do not pair up: the first brace that its indentation leaves without a partner, or else `line`.
+
+    A parser notices only at the end of the file, because every later brace takes the place of the missing one.
+    """
+    opened: list[tuple[int, int]] = []
+    for number, written in enumerate(text.split("\n"), 1):
+        code = written.partition("#")[0].rstrip().expandtabs()
+        indent = len(code) - len(code.lstrip())
+        if code.lstrip() == "}" and opened:
+            own_indent, start = opened.pop()
+            if indent != own_indent:
+                return start if indent < own_indent else number
+        elif code.endswith("{"):
+            opened.append((indent, number))
+    return line
+
+
 def syntax_error(file: str, line: int, cause: str) -> Mistake:
     """An error at a line. It never quotes the line, which may hold a secret."""
     return Mistake("file", Phrase(N_("{place}: {cause}"), place=place_of(file, line), cause=Phrase(cause)))

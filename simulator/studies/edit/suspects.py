@@ -31,7 +31,7 @@ class Suspects:
         self._addresses = base.list_addresses() | edited.list_addresses()
         self._read: dict[tuple[Hunk, ...], Variant | None] = {}
         self.hunks = list_hunks(base.version, edited.version)
-        if not (self.hunks or self._is_alike):
+        if not self.hunks and (not self._is_alike or _is_nested_differently(base, edited)):
             self.hunks = list_hunks(base.version, edited.version, counts_indentation=True)
         self.simulated: list[Suspect] = []
         self.unsimulated: list[Hunk] = list(self.hunks) if self._is_alike else []
@@ -110,6 +110,17 @@ class Suspects:
         """Half an edit may lose a route or a pool, and NGINX takes the name of an upstream that is gone for a new server."""
         keeps_requests = variant.pools.keys() >= self._edited.pools.keys() and variant.list_strayed() <= self._edited.list_strayed()
         return keeps_requests and variant.list_addresses() <= self._addresses
+
+
+def _is_nested_differently(base: Variant, edited: Variant) -> bool:
+    """In YAML, indentation can move a key to where the reader does not miss it."""
+    product = edited.setup.product
+    if product not in ("envoy", "traefik") or base is edited:
+        return False
+    from simulator.importers.proxies.patching.outline import read_outline  # it imports the parsers of all products
+
+    pairs = zip(base.version.texts.values(), edited.version.texts.values(), strict=False)
+    return any(read_outline(product, old.encode()) != read_outline(product, new.encode()) for old, new in pairs if old != new)
 
 
 def _halve(hunks: tuple[Hunk, ...]) -> tuple[tuple[Hunk, ...], tuple[Hunk, ...]]:

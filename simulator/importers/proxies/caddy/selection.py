@@ -278,6 +278,8 @@ def _add_handler(selection: Selection, handler: Node) -> None:
         if node is not handler and node.name != "to":
             _add(selection, node, _redacted(node), [token.raw for token in node.tokens])
             continue
+        if node.name == "to" and not node.arguments:
+            selection.findings.append(finding("to", "unreadable", *node.place))
         for token in _addresses(node):
             if is_dynamic:
                 selection.findings.append(finding(f"to {ADDRESS}", "static_fallback", *node.place))

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.source import TEMPLATE, TEMPLATE_TAG, syntax_error
+from simulator.importers.proxies.source import TEMPLATE, TEMPLATE_TAG, locate_unpaired, syntax_error
 
 MAX_DEPTH = 40
 MAX_LINES = 50_000
@@ -87,13 +87,13 @@ def parse(text: str, label: str = "", path: str = "") -> list[Node]:
         if len(open_blocks) > MAX_DEPTH:
             raise syntax_error(label, line, N_("blocks are nested too deeply."))
         if closes > len(open_blocks):
-            raise syntax_error(label, line, N_("this closing brace has no block."))
+            raise syntax_error(label, locate_unpaired(text, line), N_("this closing brace has no block."))
         for outer in reversed(range(closes)):
             closed = open_blocks.pop()
             source = text[starts[closed.line] : end].rsplit("}", outer)[0].rstrip()
             ((open_blocks[-1].block if open_blocks else None) or top)[-1] = replace(closed, whole_text=source)
     if open_blocks:
-        raise syntax_error(label, open_blocks[-1].line, N_("this block has no closing brace."))
+        raise syntax_error(label, locate_unpaired(text, open_blocks[-1].line), N_("this block has no closing brace."))
     return top
 
 

@@ -313,7 +313,7 @@ def redacted(words: Words) -> list[str]:
         "hash-type": ("map-based", "consistent", "sdbm", "djb2", "wt6", "crc32", "none", "avalanche"),
     }
     if name in keywords:
-        return [name, *redaction.known(arguments, keywords[name])]
+        return [name, *redaction.known(arguments or [""], keywords[name])]
     detail = [word for word in arguments[:2] if word in ("expect", "send", "connect", "on", "match", "cache-use")]
     return [redaction.keyword(words[0]), *detail[:1], *([OMITTED] if arguments else [])]
 

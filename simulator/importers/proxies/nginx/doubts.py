@@ -28,6 +28,11 @@ def is_likely_host(target: str, url: str) -> bool:
     return bool(_PUBLIC_DOMAIN.search(target)) or ("." in target and url.lower().startswith(("https://", "grpcs://")))
 
 
+def may_be_misspelt(target: str) -> bool:
+    """Whether a target without an `upstream` block looks like the name of one."""
+    return bool(_HOST_ONLY.fullmatch(target)) and not re.search("[.$]", target)
+
+
 def find_long_lived(routes: Sequence[Route], levels: Levels) -> Iterator[Node]:
     """The directives that show that a route may hold a connection without work. A block with any header inherits none."""
     for route in routes:

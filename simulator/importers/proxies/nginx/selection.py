@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.importers.diagram.common import name_list
 from simulator.importers.proxies import redaction, routing
 from simulator.importers.proxies.nginx import vocabulary
-from simulator.importers.proxies.nginx.doubts import find_long_lived, is_likely_host, may_be_upstream
+from simulator.importers.proxies.nginx.doubts import find_long_lived, is_likely_host, may_be_misspelt, may_be_upstream
 from simulator.importers.proxies.nginx.includes import Includes
 from simulator.importers.proxies.nginx.levels import Levels
 from simulator.importers.proxies.nginx.locations import Route
@@ -162,6 +162,8 @@ class Configuration:
             hidden = [context.node] if may_be_upstream(selection.name, context, self._top) else []
         is_host = not upstream and is_likely_host(selection.name, self._pools.find_url(context))
         found = [(node, "taken_for_host" if is_host else "pool_not_read") for node in hidden]
+        if not (upstream or hidden) and may_be_misspelt(selection.name) and self._upstreams.keys() - self._routes.keys():
+            found.append((context.node, "taken_for_host"))
         found += [(node, "upgrades") for node in find_long_lived(routes, self._levels)]
         if not routes and (self._routes or context.blocks) and not self._pools.unresolved:
             found.append((context.node, "unused_upstream"))

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.source import PLACEHOLDER, TEMPLATE, TEMPLATE_TAG, syntax_error
+from simulator.importers.proxies.source import PLACEHOLDER, TEMPLATE, TEMPLATE_TAG, locate_unpaired, syntax_error
 from simulator.scenarios.mistake import Mistake
 
 MAX_DEPTH = 50
@@ -17,8 +17,8 @@ _TOKEN = re.compile(
 _LUA = re.compile(r"""--(?!\[=*\[)[^\n]*+ | \[(?P<level>=*+)\[ | "(?>[^"\\\n]|\\.)*+"? | '(?>[^'\\\n]|\\.)*+'? | [{}]""", re.S | re.X)
 _LINE_END = re.compile(r"[ \t]*+(?:\n|\Z)")
 _STARTS_DIRECTIVE = re.compile(
-    r"server|least_conn|ip_hash|hash|random|zone|keepalive|include|worker_processes|limit_req|"
-    r"(?:proxy|fastcgi|uwsgi|scgi|grpc)_(?:pass|read_timeout|next_upstream\w*)|location|upstream"
+    r"server|least_conn|ip_hash|hash|random|zone|keepalive(?:_timeout)?|include|worker_(?:processes|connections)|limit_(?:req|conn)(?:_zone)?|"
+    r"(?:proxy|fastcgi|uwsgi|scgi|grpc)_(?:pass|(?:read_|connect_)?timeout|next_upstream\w*|set_header|http_version)|location|upstream"
 )
 
 
@@ -77,7 +77,7 @@ class _Parser:
         if self.words:
             raise self._error(self.start, N_("a semicolon is missing."))
         if self.open:
-            raise syntax_error(self.label, self.open[-1].line, N_("this block has no closing brace."))
+            raise syntax_error(self.label, locate_unpaired(self.text, self.open[-1].line), N_("this block has no closing brace."))
         return self.top
 
     def _word(self, token: re.Match[str]) -> None:
@@ -102,7 +102,7 @@ class _Parser:
             self.open.pop()
             return
         if not self.words:
-            raise self._error(self.position - 1, N_("unexpected brace or semicolon."))
+            raise self._error(self.position - 1, N_("unexpected brace or semicolon."), is_unpaired=mark == "}")
         node = Node(self.words, self.text[self.start : self.position], self._line_at(self.start), self.label, self.path)
         self.words = []
         siblings = self.open[-1].block if self.open else None
@@ -132,7 +132,8 @@ class _Parser:
         self.counted = max(position, self.counted)
         return self.line
 
-    def _error(self, position: int, cause: str) -> Mistake:
+    def _error(self, position: int, cause: str, is_unpaired: bool = False) -> Mistake:
         if template := TEMPLATE_TAG.search(self.text, max(0, min(position, self.start) - 1), self.position + 1):
             position, cause = template.start(), TEMPLATE
-        return syntax_error(self.label, self.text.count("\n", 0, position) + 1, cause)
+        line = self.text.count("\n", 0, position) + 1
+        return syntax_error(self.label, locate_unpaired(self.text, line) if is_unpaired and not template else line, cause)

@@ -130,7 +130,7 @@ def redacted(name: str, arguments: Words) -> list[str]:
     if name == "worker_processes":
         return [name, "auto" if first.lower() == "auto" else redaction.number(first)]
     if kind == "*_next_upstream":
-        return [name, *redaction.known(arguments, CONDITIONS)]
+        return [name, *redaction.known(arguments or [""], CONDITIONS)]
     if name in _SWITCHES or first == "off":
         return [redaction.keyword(name), *redaction.known(arguments[:1], ("on", "off"))]
     if name.startswith("limit_") and name != "limit_rate":

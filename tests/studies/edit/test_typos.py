@@ -1,0 +1,62 @@
+"""A typo gives an error near its line, or a statement that something is not simulated."""
+
+import pytest
+
+from simulator.scenarios.mistake import Mistake
+from simulator.studies.edit.comparison import Comparison
+from simulator.studies.edit.editor.marks import locate_error
+from simulator.studies.edit.verdict.unsimulated import list_unsimulated
+from tests.studies.edit.comparing import SHOP, make_version, read_base
+
+NGINX = "events {}\nhttp {\n" + "".join(f"  {line}\n" for line in SHOP.splitlines()) + "}\n"
+HAPROXY = "backend shop\n  mode http\n  retry-on 503\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n"
+CADDY = ":80 {\n\treverse_proxy {\n\t\tto a:80 b:80\n\t\tto c:80\n\t\ttransport http {\n\t\t\tdial_timeout 1s\n\t\t}\n\t}\n}\n"
+ENVOY = """static_resources:
+  clusters:
+  - name: shop
+    load_assignment:
+      endpoints:
+      - lb_endpoints:
+        - endpoint:
+            address:
+              socket_address: {address: 10.0.0.1, port_value: 80}
+"""
+
+
+@pytest.mark.parametrize(
+    ("text", "old", "new", "line"),
+    [
+        (NGINX, "0;\n  }\n", "0;\n\n", 3),
+        (NGINX, "      }\n", "\n", 10),
+        (NGINX, "server {", "server", 15),
+        (NGINX, "http://shop;", "http://shop", 11),
+        (NGINX, "proxy_pass http://shop;", "proxy_pass", 11),
+        (CADDY, "\t\t}\n", "\n", 5),
+        (CADDY, "http {", "http", 7),
+    ],
+)
+def test_an_error_is_where_the_typo_is(text, old, new, line):
+    version = make_version(text.replace(old, new))
+    with pytest.raises(Mistake) as raised:
+        version.read()
+    assert locate_error(raised.value, version) == ("main.conf", line)
+
+
+@pytest.mark.parametrize(
+    ("text", "old", "new"),
+    [
+        (NGINX, "http://shop", "http://shp"),
+        (NGINX, "proxy_read_timeout", "proxy_read_timout"),
+        (NGINX, "10s", "10x"),
+        (NGINX, "proxy_read_timeout 10s", "proxy_next_upstream"),
+        (HAPROXY, "retry-on 503", "retry-on"),
+        (CADDY, "to c:80", "to"),
+        (ENVOY, "            address:", "          address:"),
+    ],
+)
+def test_a_typo_that_can_be_read_is_reported(text, old, new):
+    assert list(list_unsimulated(Comparison(read_base(text), make_version(text.replace(old, new)), {})))
+
+
+def test_another_indentation_of_the_same_yaml_is_no_change():
+    assert not Comparison(read_base(ENVOY), make_version(ENVOY.replace(" socket", "   socket")), {}).suspects.hunks
