@@ -33,7 +33,9 @@ await null;
 def run(page, site):
     """The names of the bodies that a script makes it send, and what the page hears. Before it, a base and an edit are complete."""
     page.goto(f"{site}/tests/front/charts/blank.html")
-    return lambda script: page.evaluate(f"async () => {{ {PRELUDE} {script}; await null; return [sent.map((one) => one.body.name), heard]; }}")
+    return lambda script: page.evaluate(
+        f"async () => {{ {PRELUDE} {script}; await null; return [sent.map((one) => one.body.name), heard]; }}"
+    )
 
 
 def test_a_cancelled_request_resolves_and_hears_nothing_more(run):

@@ -36,6 +36,7 @@ export class Connection {
   #socket;
   #accepted = { open: null, edit: null }; // the latest bodies that the server could read
   #isCurrent = false; // whether the server has them, and all unfinished requests
+  #repeatedOpenId = null;
   #hasWarmed = false;
 
   constructor(openSocket) {
@@ -47,7 +48,10 @@ export class Connection {
 
   ask(kind, body, onReply) {
     const request = this.#requests.add(kind, body, onReply);
-    if (kind === "open") this.#accepted = { open: null, edit: null };
+    if (kind === "open") {
+      this.#accepted = { open: null, edit: null };
+      this.#repeatedOpenId = null;
+    }
     if (this.#isCurrent) this.#send(request);
     else this.#restore();
     return { finished: request.finished, cancel: () => this.#cancel(request) };
@@ -71,6 +75,7 @@ export class Connection {
 
   #receive(message) {
     if (message.is === "ended") return this.#ended(message.error);
+    if (message.error && message.id === this.#repeatedOpenId) return this.#ended(message.error);
     const request = this.#requests.get(message.id);
     if (message.reply && request && request.kind in this.#accepted) {
       this.#accepted[request.kind] = request.body;
@@ -91,9 +96,16 @@ export class Connection {
     for (const [kind, body] of Object.entries(this.#accepted)) {
       const newer = unfinished.find((request) => request.kind === kind);
       if (newer) this.#resend(newer);
-      else if (body) this.#send({ id: this.#requests.nextId(), kind, body });
+      else if (body) this.#repeat(kind, body);
     }
     for (const request of unfinished) if (!(request.kind in this.#accepted)) this.#resend(request);
+  }
+
+  /** The page has had the replies already. */
+  #repeat(kind, body) {
+    const id = this.#requests.nextId();
+    if (kind === "open") this.#repeatedOpenId = id;
+    this.#send({ id, kind, body });
   }
 
   #resend(request) {
