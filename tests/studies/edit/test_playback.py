@@ -5,8 +5,10 @@ import json
 import pytest
 
 from simulator.scenarios.mistake import Mistake
+from simulator.studies.edit.editor.playback import plan_playback
 from simulator.studies.edit.editor.playback_lanes import MAX_ROWS
 from simulator.studies.edit.editor.session import Session
+from simulator.studies.stress.balancer.cells import Runner
 from tests.studies.edit.comparing import SHOP, read_base, run_comparison, write_log
 
 pytestmark = pytest.mark.slow
@@ -66,6 +68,17 @@ def test_added_fault_hits_both_lanes_and_keeps_the_past(session, fault):
         assert [row["faults"] for row in after["rows"]] == [[""] * 60, [""] * 30 + [fault] * 30, [""] * 60]
         assert [row["attempts"][:30] for row in after["rows"]] == [row["attempts"][:30] for row in before["rows"]]
         assert after["rows"] != before["rows"]
+
+
+@pytest.mark.parametrize("test", ["crash", "hang", "deploy"])
+@pytest.mark.parametrize("fault", ["crash", "hang"])
+def test_added_fault_leaves_no_action_that_the_stage_would_refuse(session, test, fault):
+    actions = [{"at_ns": at_s * 10**9, "server": server, "fault": fault} for server in range(3) for at_s in (1, 12)]
+    playback = plan_playback(session.comparison, {"pool": session.comparison.tests[0].pool, "test": test, "actions": actions})
+    cell = playback.cells[0]
+    (run,) = Runner.from_plan(cell.details, cell.inputs, lambda: None).observe(cell.scenario, [playback.seed])
+    assert not run.has_skipped
+    assert run.totals.timely < run.totals.sent
 
 
 def test_load_multiplies_the_requests(session):

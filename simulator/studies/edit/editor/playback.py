@@ -1,6 +1,6 @@
 """Plans the playback of a cell: one of its runs in both versions, with the faults and the load that the user has added."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import count
 from typing import Literal, NamedTuple
 
@@ -19,8 +19,10 @@ from simulator.studies.stress.balancer.cell_documents import read_cell
 from simulator.studies.stress.balancer.faults import SERVER_FAULTS
 from simulator.studies.stress.balancer.plan import build_scenario
 from simulator.studies.stress.balancer.rows import get_strategy
+from simulator.systems.load_balancer.actions import BY_KIND
 
-MAX_FAULTS = 20
+MAX_FAULTS = 100
+_STATE_AFTER = {"crash": "down", "restart": "up", "pause": "paused", "resume": "up", "drain": "draining", "undrain": "up"}
 
 
 class AddedFault(Part):
@@ -107,8 +109,20 @@ def _apply_request(cell: Cell, pool: PoolVariant, servers: Sequence[int], reques
     details = cell.details | {"load": cell.details["load"] * request.load}
     scenario = build_scenario(pool.document, details, get_strategy(pool.document), cell.test, pool.victims)
     added = [
-        Action(each.at_ns, SERVER_FAULTS[each.fault][0], f"server-{servers.index(each.server)}", {}).document()
+        Action(each.at_ns, SERVER_FAULTS[each.fault][0], f"server-{servers.index(each.server)}", {})
         for each in request.actions
         if each.server in servers and each.at_ns < ns_from_s(scenario["duration_s"])
     ]
-    return cell._replace(scenario=scenario | {"actions": [*scenario["actions"], *added]}, details=details)
+    actions = _drop_refused([*read_cell(scenario).deeds(), *added])
+    return cell._replace(scenario=scenario | {"actions": [action.document() for action in actions]}, details=details)
+
+
+def _drop_refused(actions: Iterable[Action]) -> Iterator[Action]:
+    """A deploy cannot crash a server that the user has crashed, and the stage would reject a scenario that tries."""
+    states: dict[str, str] = {}
+    for action in sorted(actions, key=lambda action: action.at_ns):
+        if action.kind not in _STATE_AFTER:
+            yield action
+        elif not BY_KIND[action.kind].refused(action.target, states.get(action.target, "up")):
+            states[action.target] = _STATE_AFTER[action.kind]
+            yield action
