@@ -145,12 +145,15 @@ def test_playback_asks_for_frames_only_while_it_plays_in_view(page: Page, result
 
 
 def test_fifty_pools_scroll_inside_the_table_on_a_phone(page: Page, result: dict) -> None:
-    page.set_viewport_size({"width": 390, "height": 844})
+    page.set_viewport_size({"width": 320, "height": 844})
     (row,) = result["rows"]
+    page.locator("main").evaluate("(main) => (main.hidden = true)")
     show(page, result=result | {"rows": [row, *(row | {"key": f"other-{number}", "title": "<b>" * 30} for number in range(49))]})
+    page.locator("main").evaluate("(main) => (main.hidden = false)")
+    page.wait_for_function("() => document.querySelector('.stress-table').scrollLeft > 0")
     expect(page.locator(".edit-lane")).to_have_count(2)
     assert page.locator(".stress-table").bounding_box()["height"] <= 844 / 2
-    assert page.evaluate("document.documentElement.scrollWidth") == 390
+    assert page.evaluate("document.documentElement.scrollWidth") == 320
     for _ in range(20):
         page.locator(".stress-cell[aria-pressed=true]").press("ArrowDown")
     expect(page.locator('[data-cell="other-19/errors"]')).to_be_in_viewport()

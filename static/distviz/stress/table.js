@@ -162,7 +162,7 @@ function useKeptFocus(table) {
  * Where the table is wider or higher than its box, scrolls the box, but not the page, to the
  * selected cell.
  */
-function useVisibleSelection(table, selected) {
+function useVisibleSelection(table, selected, width) {
   useLayoutEffect(() => {
     const cell = table.current
       .querySelector(".stress-cell[aria-pressed=true]")
@@ -177,13 +177,14 @@ function useVisibleSelection(table, selected) {
       box.scrollLeft += (cell.left + cell.right - left - right) / 2;
     // half a row shows that more follow
     if (cell.bottom > frame.bottom) box.scrollTop += cell.bottom - frame.bottom + cell.height / 2;
-  }, [selected?.row.key, selected?.column.key]);
+  }, [selected?.row.key, selected?.column.key, width]);
 }
 
 /**
  * corner: what the rows are. outlined: rows to mark as a whole.
  * renderTitle(row, tabindex): its heading. In a long table, Tab stops only in the current row.
  * CellView: a component that renders a `CellButton`.
+ * width: that of its box, if it can be hidden. The selected cell is scrolled into view again.
  */
 export function Table({
   tests,
@@ -199,10 +200,11 @@ export function Table({
   reveal,
   CellView = Cell,
   hasPasses = true,
+  width,
 }) {
   const table = useRef(null);
   useKeptFocus(table);
-  useVisibleSelection(table, selected);
+  useVisibleSelection(table, selected, width);
   const tabStop = rows.includes(selected?.row)
     ? selected
     : { row: outlined[0] ?? rows[0], column: tests[0] };

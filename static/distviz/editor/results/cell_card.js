@@ -10,7 +10,7 @@ import { Lanes } from "./lanes.js";
 import { usePlayback } from "./request.js";
 
 const AS_TESTED = { actions: [], load: 1 };
-const MAX_FAULTS = 20;
+const MAX_FAULTS = 100;
 
 export function CellCard({ result, selected, connection, onOpenStage, stageHint }) {
   const { row, column, cell } = selected;
@@ -31,7 +31,9 @@ export function CellCard({ result, selected, connection, onOpenStage, stageHint 
     change({
       actions: [...changes.actions, { at_ns: findCursor(0), server, fault }].slice(-MAX_FAULTS),
     });
-  const openStage = () => onOpenStage({ ...body, seed: playback.seed, at_ns: findCursor(1) });
+  const isSameCell = body?.pool === row.key && body.test === column.key;
+  const openStage = () =>
+    onOpenStage({ ...request, ...(isSameCell && { seed: playback.seed, at_ns: findCursor(1) }) });
   const isChanged = changes.actions.length > 0 || changes.load !== 1;
   return html`<section class="stress-card edit-cell" ref=${element} aria-label=${t("Selected cell")}>
     <header>
@@ -46,7 +48,7 @@ export function CellCard({ result, selected, connection, onOpenStage, stageHint 
       }
     </header>
     <${Cause} ...${{ column, cell, isChanged }} />
-    <div class="edit-playback" aria-busy=${!isCurrent}>
+    <div class="edit-playback" aria-busy=${!isCurrent} inert=${isShown && !isSameCell}>
       ${isShown && html`<${Lanes} load=${body.load} ...${{ playback, clock, menu, setMenu, addFault }} />`}
       ${error && isCurrent && html`<p class="field-error" role="alert">${error}</p>`}
     </div>
@@ -81,7 +83,7 @@ function Cause({ column, cell, isChanged }) {
   }
   if (isChanged) {
     return html`<p class="edit-cause">
-      ${t("This run has your own faults and load. The table does not include them.")}
+      ${t("Your faults and load apply only to this run, not to the table.")}
     </p>`;
   }
   return html`<p class="edit-cause">

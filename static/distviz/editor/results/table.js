@@ -2,14 +2,17 @@
 
 import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
+import { useWidth } from "../../lib/width.js";
 import { CellButton, Table } from "../../stress/table.js";
 import { keepUnits } from "../../stress/text.js";
 
 export function TableCard({ result, selected, onSelect }) {
+  const [card, width] = useWidth(0, 0);
   const isProvisional = result.rows.some((row) => row.cells.some((cell) => cell.is_provisional));
   const basis = result.changed.length > 0 ? t("Against your original") : t("Your original");
   return html`<section
     class="stress-card stress-results edit-table is-running"
+    ref=${card}
     aria-labelledby="edit-measure"
   >
     <header>
@@ -24,6 +27,7 @@ export function TableCard({ result, selected, onSelect }) {
       reveal=${() => {}}
       renderTitle=${renderTitle}
       CellView=${Cell}
+      width=${width}
       hasPasses=${false}
       corner=${t("Pool")}
       labelledBy="edit-measure"
