@@ -130,6 +130,14 @@ def test_either_version_can_come_from_standard_input(monkeypatch):
         assert read_json(line)["rows"] == expected
 
 
+def test_the_base_can_be_a_pipe():
+    reading, writing = os.pipe()
+    with open(writing, "w") as pipe:
+        pipe.write(SHOP)
+    with open(reading):
+        assert read_json(f"--proxy-config new.conf --base /dev/fd/{reading}") == read_json(BOTH)
+
+
 def test_sarif_names_the_target_of_a_link_and_a_shared_include_is_reported():
     files = {"nginx.conf": MAIN, **SITES, "sites-available/my shop": SITES["sites-enabled/shop"]}
     files["sites-enabled/shop"] = Path("../sites-available/my shop")
