@@ -50,7 +50,8 @@ def test_configuration_and_log_to_changed_lines(page):
     config = compare_strategies(page)["document"]["config"]
     assert {group["slots"] for group in config["servers"]} == {1}
     assert config["arrivals"]["recording"] in [row["key"] for row in list_own(page, "recordings") if row["visibility"] == "private"]
-    page.goto(list_own(page, "scenarios")[0]["url"])
+    (saved,) = (row for row in list_own(page, "scenarios") if not row["text"])  # the other came with the log
+    page.goto(saved["url"])
     page.locator(".import-report summary").click()
     expect(page.get_by_role("row", name=re.compile(r"proxy_read_timeout 7s.* used"))).to_be_visible()
     assert SECRET not in page.content()

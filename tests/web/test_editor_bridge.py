@@ -41,6 +41,7 @@ def test_the_own_row_of_the_stress_test_is_the_editors_row(visitor, log):
 
     assert table["rows"][0]["strategy"] == "least_connections" and table["rows"][1:]
     assert [cell["values"]["failed_or_late"]["value"] for cell in table["rows"][0]["cells"]] == editor.list_shares()
+    assert reply["document"]["compare"][0]["title"]["en"] == "least_conn (current)"
     assert "password" not in json.dumps(Scenario.objects.get(key=key).document)
     assert {row.visibility for row in (*Recording.objects.all(), *Scenario.objects.filter(builtin=False))} == {"private"}
 

@@ -75,7 +75,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     return bare(document.document()) | {
         "config": new.model_dump(mode="json"),
         "actions": actions,
-        **({"compare": _lanes(overlay.setup, overlay.derived, new)} if has_lanes else {}),
+        **({"compare": suggest_lanes(overlay.setup, overlay.derived, new)} if has_lanes else {}),
         "proxy": record_origin(overlay._replace(config=new), findings, guesses),
     }
 
@@ -104,6 +104,29 @@ def record_origin(overlay: Overlay, findings: list[Finding], guesses: Facts) -> 
     options = overlay.config.model_dump(mode="json", exclude=set(TRAFFIC))
     origin = overlay.setup.origin(overlay.derived, options, findings).model_copy(update={"guesses": guesses})
     return record_routes(origin, overlay.setup, overlay.routes).model_dump(mode="json")
+
+
+def suggest_lanes(setup: ProxySetup, derived: Derived, config: Config) -> list[JsonValue]:
+    """Today's strategy, then the product's others. Sticky sessions stay in all lanes where the product can write that."""
+    today = config.strategy.model_dump(mode="json")
+    lanes: dict[str, Json] = {derived.strategy: today}
+    is_weighted = len({server.weight for server in derived.servers}) > 1
+    keeps_cookies = today["name"] == "sticky_cookie" and setup.product in ("haproxy", "envoy")
+    for title, strategy in PRODUCTS[setup.product].strategies.items():
+        wanted: Json = {"name": "sticky_cookie", "first": first_choice(strategy)} if keeps_cookies else strategy
+        wanted = wanted | derived.variants.get(name_of(wanted), {})
+        whole = config_of({"strategy": wanted}).strategy.model_dump(mode="json")
+        is_refused = setup.product == "nginx" and title.startswith("random") and any(server.backup for server in derived.servers)
+        is_refused |= keeps_cookies and title == "balance random(2)"  # a client's first request cannot be simulated with two draws
+        is_refused |= today["name"] == "haproxy_round_robin" and title == "balance roundrobin"  # static-rr has the same shares
+        is_refused |= is_weighted and title == "strategy: p2c"  # it ignores weights, unlike power_of_two
+        if whole not in lanes.values() and title not in lanes and not is_refused:
+            lanes[title] = whole
+    titles: list[JsonValue] = [{"en": f"{derived.strategy} (current)", "zh-hans": f"{derived.strategy}（当前）"}, *list(lanes)[1:]]
+    compare: list[JsonValue] = [
+        {"title": title, "config": {"strategy": strategy}} for title, strategy in zip(titles, lanes.values(), strict=True)
+    ]
+    return compare[:MAX_LANES]
 
 
 def combine(old: Config, derived: Derived, clients: Clients, has_actions: bool, findings: list[Finding]) -> Config:
@@ -236,26 +259,3 @@ def _actions(document: ScenarioDocument, old: Config, new: Config, findings: lis
     if len(kept) < len(document.actions):
         findings.append(finding("actions", "actions_dropped", count=len(document.actions) - len(kept)))
     return kept
-
-
-def _lanes(setup: ProxySetup, derived: Derived, config: Config) -> list[JsonValue]:
-    """Today's strategy, then the product's others. Sticky sessions stay in all lanes where the product can write that."""
-    today = config.strategy.model_dump(mode="json")
-    lanes: dict[str, Json] = {derived.strategy: today}
-    is_weighted = len({server.weight for server in derived.servers}) > 1
-    keeps_cookies = today["name"] == "sticky_cookie" and setup.product in ("haproxy", "envoy")
-    for title, strategy in PRODUCTS[setup.product].strategies.items():
-        wanted: Json = {"name": "sticky_cookie", "first": first_choice(strategy)} if keeps_cookies else strategy
-        wanted = wanted | derived.variants.get(name_of(wanted), {})
-        whole = config_of({"strategy": wanted}).strategy.model_dump(mode="json")
-        is_refused = setup.product == "nginx" and title.startswith("random") and any(server.backup for server in derived.servers)
-        is_refused |= keeps_cookies and title == "balance random(2)"  # a client's first request cannot be simulated with two draws
-        is_refused |= today["name"] == "haproxy_round_robin" and title == "balance roundrobin"  # static-rr has the same shares
-        is_refused |= is_weighted and title == "strategy: p2c"  # it ignores weights, unlike power_of_two
-        if whole not in lanes.values() and title not in lanes and not is_refused:
-            lanes[title] = whole
-    titles: list[JsonValue] = [{"en": f"{derived.strategy} (current)", "zh-hans": f"{derived.strategy}（当前）"}, *list(lanes)[1:]]
-    compare: list[JsonValue] = [
-        {"title": title, "config": {"strategy": strategy}} for title, strategy in zip(titles, lanes.values(), strict=True)
-    ]
-    return compare[:MAX_LANES]

@@ -1,6 +1,7 @@
 """The requests for "Compare strategies": the stress test of one pool of the edited text, under the conditions of the base."""
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.scenario import suggest_lanes
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.editor.bodies import read_version
@@ -23,7 +24,9 @@ def prepare_strategies(session: Session, body: Body) -> Replies:
         raise Mistake("pool", N_("The edited configuration no longer has this pool."), status=409)
     pool = pools[key]
     is_edited = pool.signature != comparison.base.signatures[key]
-    document = export_scenario(pool, pool.document.document(), bool(body.get("is_link")), is_edited)
+    setup = pool.edited.setup
+    lanes = suggest_lanes(setup, setup.derive(pool.config.sources.population), pool.config)
+    document = export_scenario(pool, pool.document.document() | {"compare": lanes}, bool(body.get("is_link")), is_edited)
     request = _pin_conditions(pool, document, narrow_tests(document, baseline.request.as_stress()))
     yield {"document": document.document(), "request": request, "upload": describe_upload(document, baseline.request)}
 
