@@ -121,7 +121,7 @@ async function startPython(wasm, archives, env, snapshot) {
         Object.assign(settings, { onAbort: fail, onRuntimeInitialized: () => prepare(settings) }),
       ),
   });
-  if (snapshot && snapshot.functions !== python._module.wasmTable.length)
+  if (snapshot && snapshot.functions !== countFunctions())
     throw new Error("The snapshot has other functions");
   snapshot = python._api.config._loadSnapshot = null; // frees its memory
   return layout;
@@ -143,8 +143,16 @@ function link(emscripten, libraries) {
   return `${emscripten._malloc(1 << 16)} ${emscripten.wasmTable.length}`;
 }
 
+/** Importing ctypes adds a function and frees it again, which leaves an empty slot at the end. */
+function countFunctions() {
+  const { wasmTable } = python._module;
+  let count = wasmTable.length;
+  while (!wasmTable.get(count - 1)) count -= 1;
+  return count;
+}
+
 function postSnapshot(addresses) {
-  const { LDSO, wasmTable, HEAP8 } = python._module;
+  const { LDSO, HEAP8 } = python._module;
   const handles = Object.entries(LDSO.loadedLibsByHandle).map(([handle, { name }]) => [
     handle,
     name,
@@ -157,7 +165,7 @@ function postSnapshot(addresses) {
     const parts = [python.makeMemorySnapshot(), HEAP8];
     const header = JSON.stringify({
       addresses,
-      functions: wasmTable.length,
+      functions: countFunctions(),
       handles,
       sum: parts.reduce(checksum, 0),
     });
