@@ -2,6 +2,7 @@
 
 import json
 from base64 import b64encode
+from itertools import pairwise
 
 import pytest
 
@@ -9,6 +10,7 @@ from simulator.reports import language
 from simulator.studies.edit.editor import bodies, comparing
 from simulator.studies.edit.editor.scheduler import Scheduler
 from simulator.studies.edit.editor.session import Allowance, Session
+from simulator.studies.fix.balancer import offers
 from simulator.studies.stress.balancer import cells
 from tests.studies.edit.comparing import QUICK, SHOP, compare, write_log
 
@@ -196,3 +198,17 @@ def test_a_bug_is_logged_without_the_users_text_and_ends_only_its_request(monkey
     assert "open_base" in caplog.text
     assert marker not in caplog.text + json.dumps(message)
     assert "done" in open_shop(scheduler)
+
+
+@pytest.mark.slow
+def test_a_step_of_the_notes_checks_at_most_one_remedy(monkeypatch):
+    """No beat interrupts the checks, and a browser's worker gets a new edit only between steps."""
+    checked, scheduler = [], Scheduler()
+    monkeypatch.setattr(offers, "_is_offered", lambda *_arguments: checked.append(1))
+    open_shop(scheduler, HASTY)
+    scheduler.ask(2, "edit", files(HASTY))
+    counts = [0]
+    while len(checked) < 5:
+        scheduler.step()
+        counts.append(len(checked))
+    assert max(after - before for before, after in pairwise(counts)) == 1

@@ -55,6 +55,7 @@ def find_fix(session: Session, _body: Body) -> Replies:
 
 
 def _search(search: PoolSearch, index: int, count: int) -> Generator[Mapping[str, object] | None, None, FixResult]:
+    yield from search.prepare()
     while (stage := search.study.list_tasks(search.results)).tasks:
         yield {"progress": {"done": index * PROGRESS_STEPS + stage.done, "total": count * PROGRESS_STEPS}}
         yield from search.perform(stage.tasks)

@@ -120,6 +120,7 @@ class _Writer:
             self._searches[pair.pool] = PoolSearch(self._session, self._current.pools[pair.pool])
             yield
         search = self._searches[pair.pool]
+        yield from search.prepare()
         if (yield from search.is_undecided(pair.test["key"])):
             return self.explain(pair, Phrase(_UNDECIDED))
         return (yield from self._search(pair, search)) or self.explain(pair, Phrase(_NO_REMEDY))

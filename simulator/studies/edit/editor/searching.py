@@ -34,7 +34,7 @@ KEPT_SEARCHES = 32
 
 
 class PoolSearch:
-    """results: those of any earlier search in an equal pool, so that a new comment costs nothing."""
+    """results: those of any earlier search in an equal pool, so that a new comment costs nothing. Call `prepare` first."""
 
     def __init__(self, session: Session, pool: PoolVariant) -> None:
         self.pool, self._session = pool, session
@@ -45,11 +45,18 @@ class PoolSearch:
         self.results = session.searches[key] = session.searches.pop(key, {})
         if len(session.searches) > KEPT_SEARCHES:
             del session.searches[next(iter(session.searches))]
+
+    @property
+    def setup(self) -> BalancerSetup:
+        """The tests and the menu."""
+        return cast(BalancerSetup, self.results[SETUP])
+
+    def prepare(self) -> Work[None]:
+        """Add the setup to the results, unless they have it."""
         if SETUP not in self.results:
-            self.study.add(
-                self.results, [(SETUP, subject.complete_setup(pool.document, self._plan, build_grid(pool).setup, pool.edited.inputs))]
-            )
-        self.setup = cast(BalancerSetup, self.results[SETUP])
+            pool = self.pool
+            setup = yield from subject.complete_setup(pool.document, self._plan, build_grid(pool).setup, pool.edited.inputs)
+            self.study.add(self.results, [(SETUP, setup)])
 
     def perform(self, tasks: Iterable[Task]) -> Iterator[None]:
         """One test at a time."""

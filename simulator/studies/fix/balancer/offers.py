@@ -1,5 +1,6 @@
 """Sorts the remedies of a load balancer into those on the search's menu, those that need a permission, and those that are withheld."""
 
+from collections.abc import Generator
 from contextlib import suppress
 from dataclasses import dataclass, field
 
@@ -25,11 +26,12 @@ class Offers:
     withheld: list[Phrase] = field(default_factory=list)
 
 
-def sort_remedies(candidates: Candidates, site: Site) -> Offers:
-    """The menu has the remedies that change something, alone or after one of OPENERS."""
+def sort_remedies(candidates: Candidates, site: Site) -> Generator[None, None, Offers]:
+    """The menu has the remedies that change something, alone or after one of OPENERS. It yields before each, whose check patches the file."""
     offers, items = Offers(withheld=explain_shape(candidates.document)), dict[str, Item]()
     # Of equally good remedies the search takes the earlier, so KINDS is the order of preference.
     for before, remedy in sorted(_explore(candidates), key=lambda explored: [*KINDS].index(explored[1].kind)):
+        yield
         if remedy.key in items or not _is_offered(candidates, site, before, remedy, offers):
             continue
         item = Item(key=remedy.key, setting=remedy.setting or remedy.key, companions=[*remedy.companions], added=remedy.added)

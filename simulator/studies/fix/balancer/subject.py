@@ -1,6 +1,6 @@
 """The search for a fix in a load balancer: the functions of subjects.Subject."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Generator
 from functools import lru_cache, partial
 
 from simulator.engine.clock import S
@@ -42,18 +42,22 @@ def set_up(document: ScenarioDocument, plan: BalancerPlan, inputs: Inputs, beat:
     """See Subject."""
     details = plan["details"]
     runner = Runner.from_plan(details["stress"], inputs, beat)
-    setup = complete_setup(document, plan, run_setup(document, details["stress"], runner, inputs), inputs)
-    return Performed(setup, runner.events, runner.requests)
+    steps = complete_setup(document, plan, run_setup(document, details["stress"], runner, inputs), inputs)
+    while True:
+        try:
+            next(steps)
+        except StopIteration as finished:
+            return Performed(finished.value, runner.events, runner.requests)
 
 
-def complete_setup(document: ScenarioDocument, plan: BalancerPlan, pilot: Setup, inputs: Inputs) -> BalancerSetup:
-    """The tests and the menu. It runs nothing."""
+def complete_setup(document: ScenarioDocument, plan: BalancerPlan, pilot: Setup, inputs: Inputs) -> Generator[None, None, BalancerSetup]:
+    """The tests and the menu. It runs nothing, but takes about a second, so it yields wherever it can be dropped."""
     details = plan["details"]
     setup = build_setup(document, details, pilot, inputs)
     setup["tests"] += list_ranged(details, setup)
     if "gap" not in pilot and not (pilot["log"] and pilot["log"]["withheld"]):
         site = examine_site(document, [inputs[key] for key in document.recordings()])
-        offers = sort_remedies(_build_candidates(document, plan, setup), site)
+        offers = yield from sort_remedies(_build_candidates(document, plan, setup), site)
         setup["menu"] = offers.menu
         setup["details"]["permissions"] = sorted(offers.permissions)
         setup["details"]["withheld"] = [kept(sentence) for sentence in offers.withheld]
