@@ -9,7 +9,7 @@ import pytest
 import distviz
 from simulator.browser_engine.editor import entry
 from simulator.browser_engine.runtime.contents import EDITOR_ENTRY
-from simulator.studies.edit.editor import comparing
+from simulator.studies.edit.editor import comparing, session
 from tests.builtin import ROOT
 from tests.in_browser import pyodide
 from tests.studies.edit.comparing import SHOP
@@ -22,6 +22,7 @@ EDITS = {
     "caddy": (SAMPLES / "Caddyfile", "round_robin", "least_conn"),
     "traefik": (SAMPLES / "traefik.yml", "loadBalancer:", "loadBalancer:\n        strategy: p2c"),
 }
+HASTY = SHOP.replace("read_timeout 10s", "read_timeout 50ms")
 OPEN = {"files": {"nginx.conf": SHOP}, "conditions": {"seeds": 2, "tests": ["crash"]}}
 
 
@@ -42,6 +43,18 @@ def ask(worker, number, kind, body, language="en"):
         result = message.get("reply", {}).get("result", {})
         if message["id"] == number and (result.get("stage") == "done" or "reply" not in message):
             return result or message
+
+
+def run_editor(opening, text, *first):
+    """What a new worker in this process posts after the messages `first`, until its comparison is done."""
+    messages = []
+    editor = entry.Editor(lambda posted, _content: messages.append(json.loads(posted)))
+    requests = build_request(1, "open", opening), build_request(2, "edit", {"files": {"nginx.conf": text}})
+    for message in (*first, *(request["editor"] for request in requests)):
+        editor.receive(message, "en")
+    while editor.step() and '"stage": "done"' not in json.dumps(messages[-1:]):
+        pass
+    return messages
 
 
 def flatten(value, path=""):
@@ -78,6 +91,18 @@ def test_a_newer_edit_and_a_cancellation_end_the_work_between_two_cells(heard):
     entry.receive(json.dumps({"editor": {"do": "cancel", "id": 3}}))
     assert not entry.step()
     assert [message["message"]["id"] for message in heard] == [3]
+
+
+@pytest.mark.slow
+def test_with_the_assistants_cells_the_result_is_the_same_and_nothing_is_run(monkeypatch):
+    alone = run_editor(OPEN, HASTY)
+    cells = [message["cells"] for message in run_editor(OPEN, HASTY, {"do": "assist"}) if message["is"] == "cells"]
+    seeds, compute = [], session.compute_cell
+    monkeypatch.setattr(session, "compute_cell", lambda cell, *others: seeds.append(len(cell.seeds)) or compute(cell, *others))
+    helped = run_editor(OPEN, HASTY, {"do": "share"}, *({"do": "take", "cells": text} for text in cells))
+    assert helped[-1] == alone[-1] and alone[-1]["message"]["reply"]["result"]["is_regression"]
+    assert seeds == []
+    assert all(message["is"] == "editor" for message in alone)
 
 
 def test_the_rest_routes_are_answered_too(heard):

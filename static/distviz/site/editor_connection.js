@@ -2,8 +2,7 @@
 // (simulator/browser_engine/editor/entry.py).
 
 import { Connection } from "../editor/connection.js";
-
-const ENTRY = "simulator.browser_engine.editor.entry";
+import { Assistant, ENTRY } from "./editor_assistant.js";
 
 /**
  * Like `connect` of editor/connection.js, and starts the engine. local: the page's LocalBackend.
@@ -16,11 +15,13 @@ export function connectLocally(local) {
 class WorkerSocket {
   #local;
   #handlers;
+  #assistant;
   #isOpen = false;
 
   constructor(local, handlers) {
     this.#local = local;
     this.#handlers = handlers;
+    this.#assistant = new Assistant(local.files, (message) => this.#post(message));
     local.listeners.add(this.#receive);
     this.#start();
   }
@@ -30,13 +31,22 @@ class WorkerSocket {
   }
 
   send(message) {
-    if (this.#isOpen) this.#local.send({ editor: message }).catch(() => {});
-    else this.#start();
-    return this.#isOpen;
+    if (!this.#isOpen) {
+      this.#start();
+      return false;
+    }
+    this.#post(message);
+    this.#assistant.follow(message);
+    return true;
   }
 
   close() {
     this.#local.listeners.delete(this.#receive);
+    this.#assistant.stop();
+  }
+
+  #post(message) {
+    this.#local.send({ editor: message }).catch(() => {});
   }
 
   async #start() {
@@ -45,9 +55,14 @@ class WorkerSocket {
     await engine.start().catch(() => {});
   }
 
-  #receive = ({ is, message }) => {
+  #receive = ({ is, message, cells }) => {
     if (is === "editor") this.#handlers.onText(message);
-    if (is === "failed") this.#isOpen = false;
+    if (message?.reply?.result?.stage === "done") this.#assistant.start();
+    if (is === "cells") this.#assistant.take(cells);
+    if (is === "failed") {
+      this.#isOpen = false;
+      this.#assistant.stop();
+    }
     // the engine is also ready again after it has got a package
     if (is === "ready" && !this.#isOpen) {
       this.#isOpen = true;
