@@ -151,7 +151,7 @@ class Laboratory:
 
 
 def refuse_proxy(document: ScenarioDocument) -> None:
-    """Raise Mistake if the scenario came from a proxy configuration. Its warnings need the importers, which the browser does not get."""
+    """Raise Mistake if the scenario came from a proxy configuration. Its warnings need the importers, which only the editor gets."""
     if document.proxy:
         raise Mistake("proxy", N_("Reading a proxy configuration needs an installed distviz."))
 

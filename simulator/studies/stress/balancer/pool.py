@@ -49,7 +49,7 @@ def describe_pool(raw: Mapping[str, object]) -> dict[str, JsonValue]:
     }
     if pool.proxy is None:
         return document
-    from simulator.studies.stress.balancer.default_proxies import put_behind_proxy  # deferred: the interactive site has no importers
+    from simulator.studies.stress.balancer.default_proxies import put_behind_proxy  # deferred: only a site's editor has importers
 
     return put_behind_proxy(document, pool.proxy, pool.servers)
 

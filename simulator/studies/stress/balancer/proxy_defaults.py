@@ -1,4 +1,4 @@
-"""What the importers make of default_proxies.py. The browser has no importers; a test compares the two.
+"""What the importers make of default_proxies.py. A site's stress test has no importers; a test compares the two.
 
 Options without effect are left out: a scenario that has no `proxy` would warn of them.
 """
