@@ -35,7 +35,11 @@ export function CellCard({ result, selected, connection, onOpenStage, stageHint 
   const openStage = () =>
     onOpenStage({ ...request, ...(isSameCell && { seed: playback.seed, at_ns: findCursor(1) }) });
   const isChanged = changes.actions.length > 0 || changes.load !== 1;
-  return html`<section class="stress-card edit-cell" ref=${element} aria-label=${t("Selected cell")}>
+  return html`<section
+    class="stress-card edit-cell"
+    ref=${element}
+    aria-label=${t("Selected cell")}
+  >
     <header>
       <h2>${row.title} · ${column.title}</h2>
       ${isShown && html`<${Moment} playback=${playback} step=${clock.step} />`}
@@ -49,7 +53,13 @@ export function CellCard({ result, selected, connection, onOpenStage, stageHint 
     </header>
     <${Cause} ...${{ column, cell, isChanged }} />
     <div class="edit-playback" aria-busy=${!isCurrent} inert=${isShown && !isSameCell}>
-      ${isShown && html`<${Lanes} load=${body.load} ...${{ playback, clock, menu, setMenu, addFault }} />`}
+      ${
+        isShown &&
+        html`<${Lanes}
+          load=${body.load}
+          ...${{ playback, clock, menu, setMenu, addFault }}
+        />`
+      }
       ${error && isCurrent && html`<p class="field-error" role="alert">${error}</p>`}
     </div>
     ${
@@ -73,7 +83,11 @@ function useChanges(cellKey) {
 function Moment({ playback, step }) {
   const time = span(findTime(playback, step.value + 1));
   return html`<p>
-    ${playback.lanes.length > 1 ? t("The same requests, at {time}", { time }) : t("One run, at {time}", { time })}
+    ${
+      playback.lanes.length > 1
+        ? t("The same requests, at {time}", { time })
+        : t("One run, at {time}", { time })
+    }
   </p>`;
 }
 

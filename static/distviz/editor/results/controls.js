@@ -65,7 +65,11 @@ function Timeline({ playback, clock, actions }) {
   return html`
     <div class="edit-track">
       ${band && html`<span class="edit-band" style=${band}></span>`}
-      ${actions.map(({ at_ns }) => html`<span class="edit-added" style=${{ left: locate(at_ns) }}>${icon("bolt")}</span>`)}
+      ${actions.map(
+        ({ at_ns }) => html`<span class="edit-added" style=${{ left: locate(at_ns) }}>
+          ${icon("bolt")}
+        </span>`,
+      )}
     </div>
     <input
       type="range"

@@ -36,7 +36,11 @@ export function FaultMenu({ servers, names, current, addFault, close }) {
   >
     ${
       servers.length > 1 &&
-      html`<select class="select" aria-label=${t("Server")} onChange=${({ target }) => setServer(Number(target.value))}>
+      html`<select
+        class="select"
+        aria-label=${t("Server")}
+        onChange=${({ target }) => setServer(Number(target.value))}
+      >
         ${servers.map((each) => html`<option value=${each}>${names[each]}</option>`)}
       </select>`
     }

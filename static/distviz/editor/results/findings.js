@@ -87,7 +87,9 @@ function listFolds(result, handlers) {
 }
 
 function renderTexts(texts) {
-  return html`<ul class="edit-texts">${texts.map((text) => html`<li>${keepUnits(text)}</li>`)}</ul>`;
+  return html`<ul class="edit-texts">
+    ${texts.map((text) => html`<li>${keepUnits(text)}</li>`)}
+  </ul>`;
 }
 
 function FindingList({ findings, ...handlers }) {

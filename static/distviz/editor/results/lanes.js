@@ -56,7 +56,12 @@ function Lane({ playback, index, dots, colour, clock, menu, setMenu, addFault })
       }
     </li>`;
   };
-  return html`<div class="edit-lane" role="group" aria-label=${title} style=${{ "--lane": `var(${colour})` }}>
+  return html`<div
+    class="edit-lane"
+    role="group"
+    aria-label=${title}
+    style=${{ "--lane": `var(${colour})` }}
+  >
     <h3 title=${title}>${title}</h3>
     <p class="edit-harm">
       <span title=${t("In the last {time}", { time })}>
@@ -79,7 +84,12 @@ function Server({ name, counts, now, ...attributes }) {
     </div>`;
   }
   const note = describeState(counts, now);
-  return html`<button type="button" class="edit-server" data-fault=${now.fault || undefined} ...${attributes}>
+  return html`<button
+    type="button"
+    class="edit-server"
+    data-fault=${now.fault || undefined}
+    ...${attributes}
+  >
     <b title=${name}>${name}</b>
     ${note && html`<small>${note}</small>`}
     <span title=${t("Share of the traffic")}>${formatShare(now.share)}</span>
@@ -112,7 +122,14 @@ function Dots({ curves, dots, position }) {
   return html`<svg>
     ${placeDots(dots, position.value).map(({ row, progress, outcome }) => {
       const { x, y } = pointOn(curves[row], MARGIN + (1 - 2 * MARGIN) * progress);
-      return html`<rect class=${`edit-dot is-${outcome}`} x=${`${x}%`} y=${`${y}%`} width="8" height="8" rx=${outcome === "failed" ? 1 : 4} />`;
+      return html`<rect
+        class=${`edit-dot is-${outcome}`}
+        x=${`${x}%`}
+        y=${`${y}%`}
+        width="8"
+        height="8"
+        rx=${outcome === "failed" ? 1 : 4}
+      />`;
     })}
   </svg>`;
 }

@@ -28,7 +28,12 @@ export function Results({
   return html`<div class=${`edit-results ${isStale ? "is-stale" : ""}`}>
     <${Verdict} ...${{ result, isStale, fix, onSelect, onShowLine }} />
     ${result?.rows.length > 0 && html`<${TableCard} ...${{ result, selected, onSelect }} />`}
-    ${selected && html`<${CellCard} ...${{ result, selected, connection, onOpenStage, stageHint }} />`}
+    ${
+      selected &&
+      html`<${CellCard}
+        ...${{ result, selected, connection, onOpenStage, stageHint }}
+      />`
+    }
   </div>`;
 }
 

@@ -8,14 +8,15 @@ import { useLatest } from "./latest.js";
 
 const LONG_HEADLINE = 52;
 
-/** Until the checks have run, a verdict can still turn. The previous one stays meanwhile, dimmed. */
+/** A verdict can turn until the checks have run. The previous one stays meanwhile, dimmed. */
 export function Verdict({ result, isStale, fix, onSelect, onShowLine }) {
   const isFinal = ["lines", "done"].includes(result?.stage);
   const shown = useLatest(isFinal && result);
   const complete = useLatest(result?.stage === "done" && result);
   const severity = isFinal ? shown.severity : "undecided";
+  const outdated = isFinal ? "" : "is-outdated";
   return html`<section
-    class=${`stress-card stress-verdict edit-verdict is-${severity} ${isFinal ? "" : "is-outdated"}`}
+    class=${`stress-card stress-verdict edit-verdict is-${severity} ${outdated}`}
     aria-label=${t("Verdict")}
   >
     <div class="edit-verdict-top">
@@ -26,11 +27,19 @@ export function Verdict({ result, isStale, fix, onSelect, onShowLine }) {
             : !isStale && html`<h2>${t("Running the stress test…")}</h2>`
         }
       </div>
-      <${FixButton} fix=${fix} isOffered=${shown && hasFailure(shown)} isReady=${isFinal && !isStale} />
+      <${FixButton}
+        fix=${fix}
+        isOffered=${shown && hasFailure(shown)}
+        isReady=${isFinal && !isStale}
+      />
     </div>
     <${FixStatus} ...${fix} />
     ${shown && html`<${Findings} result=${shown} ...${{ onSelect, onShowLine }} />`}
-    <${Folds} result=${shown} status=${describeStatus(result, isStale)} ...${{ onSelect, onShowLine }} />
+    <${Folds}
+      result=${shown}
+      status=${describeStatus(result, isStale)}
+      ...${{ onSelect, onShowLine }}
+    />
     <p class="visually-hidden" role="status">${complete?.headline}</p>
   </section>`;
 }
@@ -39,7 +48,10 @@ export function Verdict({ result, isStale, fix, onSelect, onShowLine }) {
 function Claim({ result: { headline, detail, findings }, onShowLine }) {
   return html`
     <h2 class=${headline.length > LONG_HEADLINE ? "long" : ""}>${keepUnits(headline)}</h2>
-    <p>${keepUnits(detail)} <${LineLinks} lines=${findings[0]?.lines} onShowLine=${onShowLine} /></p>
+    <p>
+      ${keepUnits(detail)}${" "}
+      <${LineLinks} lines=${findings[0]?.lines} onShowLine=${onShowLine} />
+    </p>
   `;
 }
 
