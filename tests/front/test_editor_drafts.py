@@ -97,7 +97,7 @@ def test_changed_lines(blank, after, expected):
 
 
 def test_comments_are_removed_but_no_other_hash(blank):
-    text = "# configuration file /a.conf:\n  # it's secret\nreturn 200 \"a # b\"; # secret\n\nrewrite ^ /a#b;#secret\n"
+    text = '# configuration file /a.conf:\n  # it\'s secret\nreturn 200 "a # b"; # secret\n\nrewrite ^ /a#b;#secret\n'
     kept = '# configuration file /a.conf:\nreturn 200 "a # b";\n\nrewrite ^ /a#b;\n'
     assert blank.evaluate(ASK, ["editor/texts.js", "removeComments", text]) == kept
 

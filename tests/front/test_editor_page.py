@@ -109,14 +109,14 @@ def test_an_outdated_remedy_does_not_overwrite_typing(page, editor):
 
 
 def test_a_note_above_the_cursor_does_not_move_it(page, editor):
-    editor.start({"sites/shop.conf": SHOP + "\n" * 6})
+    editor.start({"shop.conf": SHOP + "\n" * 6})
     page.set_viewport_size({"width": 1280, "height": 620})
     editor.append("# here" + "\n" * 20)
     line = page.locator(".cm-line", has_text="# here")
     line.click()
     page.locator(".cm-scroller").evaluate("(scroller) => (scroller.scrollTop = 40)")
     top = line.bounding_box()["y"]
-    editor.answer_edit({"notes": [make_note()]})
+    editor.answer_edit({"notes": [make_note(file="shop.conf")]})
     expect(page.get_by_role("note")).to_be_attached()
     assert line.bounding_box()["y"] == pytest.approx(top, abs=2)
 
