@@ -67,7 +67,9 @@ def test_tools_menu_works_with_mouse_and_keyboard(page, size):
     page.set_viewport_size(size)
     page.goto("/runs/")
     menu = page.get_by_role("navigation", name="Main").locator("summary")
-    expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(["Explore", "Learn", "Draw", "My work"])
+    expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(
+        ["Explore", "Test a config", "Learn", "Draw", "My work"]
+    )
     menu.press("Enter")
     page.keyboard.press("Tab")
     expect(page.get_by_role("link", name="Challenges")).to_be_focused()
