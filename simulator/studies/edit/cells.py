@@ -12,19 +12,23 @@ from simulator.studies.fix.balancer import plan as fix_plan
 from simulator.studies.fix.balancer.runs import summarise_runs
 from simulator.studies.fix.search.evidence import Score
 from simulator.studies.stress.balancer.cell_documents import CellScenario
-from simulator.studies.stress.balancer.cells import CellResult, Runner
+from simulator.studies.stress.balancer.cells import CellResult, CellTotals, Runner
 from simulator.studies.stress.balancer.plan import Details
 from simulator.studies.stress.balancer.server_fault import find_server_fault
 from simulator.studies.stress.suite import PlannedTest
 from simulator.studies.study import Beat, Inputs
 from simulator.systems.load_balancer.observation import Observation
+from simulator.systems.load_balancer.totals import Totals
 
 CHECK_SEEDS = 4
 """No table shows a check, so it gets only the seeds that a clear difference needs."""
 
 
 class Cell(NamedTuple):
-    """key: equal for cells with equal results. watched: the servers that its fault hits. is_check: it is not in the table."""
+    """key: equal for cells with equal results. watched: the servers that its fault hits. is_check: it is not in the table.
+
+    base_routes: so many of its routes are the base's. The others have requests from other pools, and nothing to be compared with.
+    """
 
     key: str
     scenario: CellScenario
@@ -34,6 +38,7 @@ class Cell(NamedTuple):
     watched: Sequence[int]
     is_check: bool
     inputs: Inputs
+    base_routes: int
 
 
 class Outcome(NamedTuple):
@@ -67,18 +72,23 @@ def _build_cell(pool: PoolVariant, test: PlannedTest, most_seeds: int | None) ->
     watched = fault.servers if fault else ()
     limits = details["late_ms"], details["routes"], details["has_default_slo"]
     identity = json.dumps([scenario | {"title": ""}, test, limits, list(seeds), watched], sort_keys=True)
-    return Cell(sha256(identity.encode()).hexdigest(), scenario, details, test, seeds, watched, is_check, pool.edited.inputs)
+    key, base_routes = sha256(identity.encode()).hexdigest(), len(pool.planned.details.get("routes", ()))
+    return Cell(key, scenario, details, test, seeds, watched, is_check, pool.edited.inputs, base_routes)
 
 
 def compute_cell(cell: Cell, beat: Beat = lambda: None, runs: list[Observation] | None = None) -> Outcome:
     """beat: is called often, and may raise to cancel the work. runs: those of its first seeds, if known. The others are appended."""
     runner = Runner.from_plan(cell.details, cell.inputs, beat, test=cell.test)
-    objective = Objective.model_validate(cell.details["objective"])
     if cell.is_check:
         totals = runner.count(cell.scenario, cell.seeds)
-        return Outcome(Score(summarise_runs(totals, runner.add_up(totals), objective)), None)
+        return Outcome(_score_runs(cell, totals, runner.add_up(totals)), None)
     runs = [] if runs is None else runs
     runs += runner.observe(cell.scenario, cell.seeds[len(runs) :], cell.watched)
     runs = runs[: len(cell.seeds)]
     result = runner.condense(cell.scenario, runs, cell.watched)
-    return Outcome(Score(summarise_runs([run.totals for run in runs], result, objective)), result)
+    return Outcome(_score_runs(cell, [run.totals for run in runs], result), result)
+
+
+def _score_runs(cell: Cell, runs: Sequence[Totals], totals: CellTotals) -> Score:
+    measured = summarise_runs(runs, totals, Objective.model_validate(cell.details["objective"]))
+    return Score(measured | {"routes": measured.get("routes", [])[: cell.base_routes]})

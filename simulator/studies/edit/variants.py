@@ -1,12 +1,16 @@
 """Any version of the configuration under the conditions of the baseline: the base itself, an edit, or an edit with lines reverted."""
 
 import json
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 from hashlib import sha256
 
+from simulator.importers.proxies.edits.moves import Move
 from simulator.importers.proxies.edits.pairing import pair_pools
-from simulator.importers.proxies.edits.scenario import EditedPool
 from simulator.importers.proxies.edits.versions import Version
+from simulator.importers.proxies.setup import ProxySetup
+from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.baseline import Baseline, PlannedPool
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import Details, check_servers_known
@@ -15,13 +19,19 @@ from simulator.studies.stress.balancer.rows import list_rows
 from simulator.studies.stress.request import StressRequest
 from simulator.systems.load_balancer.config import Config
 
+Moves = Sequence[tuple[PlannedPool, Move]]
+"""Each with the pool that it leaves."""
+
 
 class PoolVariant:
-    """One pool of a version."""
+    """One pool of a version. moves: those of all pools."""
 
-    def __init__(self, planned: PlannedPool, edited: EditedPool) -> None:
-        self.planned, self.edited = planned, edited
-        self.document, self.config = edited.document, get_balancer(edited.document)
+    def __init__(self, planned: PlannedPool, setup: ProxySetup, moves: Moves) -> None:
+        self.planned = planned
+        self._arriving = [(source, move) for source, move in moves if move.pool == setup.upstream]
+        leaving = [move for source, move in moves if source is planned]
+        self.edited = planned.base.apply_edit(setup, leaving, [(source.base, move) for source, move in self._arriving])
+        self.document, self.config = self.edited.document, get_balancer(self.edited.document)
         check_servers_known(self.document)
 
     @cached_property
@@ -30,7 +40,17 @@ class PoolVariant:
         details, product = self.planned.details, self.edited.setup.product
         rows = list_rows(self.document, StressRequest.model_validate({}), product, compares=False)
         routes = [self._divide_route(route) for route in details.get("routes", ())]
+        own = list(range(len(self.edited.parents)))
+        if self._arriving and not routes:
+            routes = [PlannedRoute(route=0, method="", classes=own, late_ms=details["late_ms"])]
+        routes += [self._plan_arrival(index, source, move) for index, (source, move) in enumerate(self._arriving, len(own))]
         return details | {"rows": rows, "product": product, "routes": routes}
+
+    @property
+    def traffic_factor(self) -> float:
+        """Its requests, as a multiple of the base's."""
+        before, after = (sum(log.rows for log in inputs.values()) for inputs in (self.planned.inputs, self.edited.inputs))
+        return after / before if before else 1.0
 
     @cached_property
     def victims(self) -> list[int]:
@@ -46,6 +66,12 @@ class PoolVariant:
         """Equal for versions that get the same results."""
         return sha256(json.dumps([self.document.config, self.edited.parents, self.victims], sort_keys=True).encode()).hexdigest()
 
+    def _plan_arrival(self, index: int, source: PlannedPool, move: Move) -> PlannedRoute:
+        """Requests keep their late limit. index: that of their class."""
+        limits_ms = (route["late_ms"] for route in source.details.get("routes", ()) if move.parent in route["classes"])
+        own = self.config.classes[index]
+        return PlannedRoute(route=own.route, method=own.method, classes=[index], late_ms=next(limits_ms, source.details["late_ms"]))
+
     def _divide_route(self, route: PlannedRoute) -> PlannedRoute:
         return route | {"classes": [index for index, parent in enumerate(self.edited.parents) if parent in route["classes"]]}
 
@@ -53,7 +79,7 @@ class PoolVariant:
 class Variant:
     """pools: by the key of the base's pool; one that the version no longer uses is missing. added: the names of its other pools.
 
-    Raises Mistake if the files cannot be read.
+    emptied: the keys of the pools whose logged requests have all moved to others. Raises Mistake if the files cannot be read.
     """
 
     def __init__(self, baseline: Baseline, version: Version) -> None:
@@ -66,7 +92,14 @@ class Variant:
         setups = [setup for setup in setups if setup.upstream not in baseline.refused]
         pairs = pair_pools([pool.base.setup for pool in baseline.pools], setups)
         planned = {pool: setups[pairs[index]] for index, pool in enumerate(baseline.pools) if index in pairs}
-        self.pools = {pool.key: PoolVariant(pool, pool.base.apply_edit(setup)) for pool, setup in planned.items()}
+        self.moves = _list_moves(baseline, self.setup, planned)
+        try:
+            self._build_pools(planned)
+        except Mistake:  # a pool has room for only so many classes of requests
+            if not self.moves:
+                raise
+            self.moves = []
+            self._build_pools(planned)
         self.added = [setup.upstream for index, setup in enumerate(setups) if index not in pairs.values()]
 
     @cached_property
@@ -81,6 +114,25 @@ class Variant:
     def list_addresses(self) -> set[str]:
         """Those of all simulated servers."""
         return {address for pool in self.pools.values() for address in pool.edited.setup.selection.addresses}
+
+    def _build_pools(self, setups: Mapping[PlannedPool, ProxySetup]) -> None:
+        moved: Counter[PlannedPool] = Counter()
+        for source, move in self.moves:
+            moved[source] += int(move.rows.sum())
+        targets = {move.pool for _source, move in self.moves}
+        self.emptied = {pool.key for pool, count in moved.items() if pool.base.log and count == pool.base.log.rows}
+        used = {pool: setup for pool, setup in setups.items() if pool.key not in self.emptied or setup.upstream in targets}
+        self.pools = {pool.key: PoolVariant(pool, setup, self.moves) for pool, setup in used.items()}
+
+
+def _list_moves(baseline: Baseline, edited: ProxySetup, setups: Mapping[PlannedPool, ProxySetup]) -> Moves:
+    """Only between pools that replay the log. setups: the edited ones."""
+    logged = {pool: setup.upstream for pool, setup in setups.items() if pool.inputs}
+    moves: list[tuple[PlannedPool, Move]] = []
+    for pool in baseline.pools if edited is not baseline.setup else ():
+        others = {name for other, name in logged.items() if other is not pool}
+        moves += [(pool, move) for move in pool.base.requests.list_moves(edited.configuration, others)]
+    return moves
 
 
 def _list_active(config: Config) -> list[bool]:

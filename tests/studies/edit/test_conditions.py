@@ -7,9 +7,10 @@ import pytest
 import distviz
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.variants import Variant
+from simulator.studies.edit.verdict.result import describe_comparison
 from tests.importers.proxies.reading import SAMPLES
 from tests.studies import pool_files
-from tests.studies.edit.comparing import QUICK, SHOP, compare, find_cell, make_version, read_base, run_comparison, write_log
+from tests.studies.edit.comparing import QUICK, SHOP, compare, find_cell, list_lines, make_version, read_base, run_comparison, write_log
 
 PRODUCTS = {**SAMPLES, "pools": pool_files.NGINX, "caddy": pool_files.CADDY, "traefik": pool_files.TRAEFIK}
 AMPLE = {"workers": 50}
@@ -111,3 +112,24 @@ def test_a_log_without_durations_is_refused():
     with pytest.raises(Mistake) as refusal:
         read_base(SHOP, log)
     assert refusal.value.field == "log"
+
+
+def test_requests_that_move_to_another_pool_are_simulated_there():
+    """Of 20 requests a second, the 2 searches fail on their new route."""
+    log = write_log().replace(b"/cart,0.02", b"/admin/,0.02").replace(b"/search", b"/admin/search")
+    route = "location /admin/search { proxy_pass http://shop; proxy_read_timeout 300ms; proxy_next_upstream off; }"
+    base = pool_files.NGINX.replace(":8000;", ":8000 max_fails=0;")
+    comparison = run_comparison(read_base(base, log, tests=["none"], traffic=AMPLE), base.replace("listen 80;", f"listen 80; {route}"))
+    rows = {pool.planned.name: sum(log.rows for log in pool.edited.inputs.values()) for pool in comparison.edited.pools.values()}
+    assert rows == {"shop": log.count(b"/cart") + log.count(b"/search"), "admin": log.count(b"/admin/,")}
+    result = describe_comparison(comparison)
+    assert find_cell(result, "none").share.value == pytest.approx(log.count(b"/search") / rows["shop"], abs=0.02)
+    assert (result.is_regression, result.unsimulated, list_lines(result)) == (True, (), [("main.conf", 15)])
+
+
+def test_a_pool_that_is_merged_into_another_brings_its_requests():
+    edited = pool_files.NGINX.replace("http://admin", "http://shop")
+    comparison = run_comparison(read_base(pool_files.NGINX, pool_files.write_log(), tests=["none"]), edited)
+    (pool,) = comparison.edited.pools.values()
+    assert (pool.planned.name, [log.rows for log in pool.edited.inputs.values()]) == ("shop", [600])
+    assert describe_comparison(comparison).unsimulated == ()

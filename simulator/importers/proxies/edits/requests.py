@@ -1,16 +1,18 @@
 """Routes the requests of a base by the rules of an edited configuration. The requests stay the same; only their classes are divided."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
 import numpy as np
 
+from simulator.importers.proxies.edits.moves import Move
 from simulator.importers.proxies.edits.pairing import pair_routes
 from simulator.importers.proxies.log_routing import drop_side_routes, read_endpoint
 from simulator.importers.proxies.logged_traffic import select_rows
 from simulator.importers.proxies.pool_routes import MAIN_WEIGHT, Groups
+from simulator.importers.proxies.products import Configuration
 from simulator.importers.proxies.route_settings import RouteReader
 from simulator.importers.proxies.routing import Kind, Request, Route
 from simulator.importers.proxies.setup import ProxySetup
@@ -20,14 +22,14 @@ from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.workload import CLASSES_AT_MOST, RequestClass
 
-_ALL = RequestClass.model_validate({})
+ALL = RequestClass.model_validate({})
 """Stands for the requests of a scenario without classes."""
 
 
 class Routed(NamedTuple):
     """classes: their routes are indices into `groups`, in which the base's routes keep theirs. parents: the base's class of each.
 
-    log: the base's, with other kinds if a class was divided. strayed: the requests that now go to another pool, or to none.
+    log: the base's, with other kinds if a class was divided. strayed: the requests that leave the pool, but are still in it here.
     """
 
     classes: list[RequestClass]
@@ -51,17 +53,31 @@ class BaseRequests:
 
     def __init__(self, setup: ProxySetup, origin: ProxyOrigin, config: Config, log: Recording | None) -> None:
         self._setup, self._config, self._log = setup, config, log
-        self._classes = config.classes or [_ALL]
+        self._classes = config.classes or [ALL]
         self._groups = [route.positions for route in origin.routes] or [self._list_alike()]
         self._has_groups = bool(origin.routes)
         self._divided: dict[tuple[tuple[int, ...], ...], Recording] = {}
         if log is not None:
             self._slice_log(log)
 
-    def route(self, edited: ProxySetup) -> Routed:
-        """edited: the same pool in the other version."""
-        pairs = pair_routes(self._setup, edited)
-        strayed = self._list_moved(edited)
+    def list_moves(self, configuration: Configuration, pools: Collection[str]) -> list[Move]:
+        """The logged requests that the edited rules send to one of the other `pools`, and nowhere else."""
+        slices: dict[tuple[int, str, int], list[int]] = defaultdict(list)
+        for index, (parent, name, _count) in enumerate(self._slices if pools and self._log else ()):
+            request, before = self._choices.get(name, (None, []))
+            routes = drop_side_routes(configuration.choose_route(request).routes) if request and before else ()
+            if len({route.pool for route in routes}) == 1 and routes[0].pool in pools:
+                slices[parent, routes[0].pool, min(routes, key=lambda route: route.kind).position].append(index)
+        moves = []
+        for (parent, pool, position), indices in slices.items():
+            names = tuple(self._slices[index][1] for index in indices)
+            moves.append(Move(parent, self._classes[parent], pool, position, names, np.isin(self._slice_of, indices)))
+        return moves
+
+    def route(self, edited: ProxySetup, leaving: Sequence[Move]) -> Routed:
+        """edited: the same pool in the other version. The classes and the log still have the requests that are `leaving`."""
+        pairs, moved = pair_routes(self._setup, edited), {name for move in leaving for name in move.endpoints}
+        strayed = [] if leaving else self._list_switched(edited)
         parts = list(self._divide_assumed(edited, pairs) if self._log is None else self._divide_logged(edited, pairs, strayed))
         parts = _merge_alike(edited, parts, len(self._classes))
         routes = self._list_routes(parts)
@@ -76,7 +92,7 @@ class BaseRequests:
             [part.parent for part in parts],
             [[position] for _index, position in routes] if has_groups and edited.list_routes() else [],
             self._divide_log(parts) if is_divided else self._log,
-            tuple(dict.fromkeys(strayed)),
+            tuple(name for name in dict.fromkeys(strayed) if name not in moved),
         )
 
     def _list_alike(self) -> list[int]:
@@ -97,7 +113,7 @@ class BaseRequests:
         requests = {name: read_endpoint(name) for _parent, name, _count in self._slices}
         self._choices = {name: (request, _choose(self._setup, request)) for name, request in requests.items() if request.target}
 
-    def _list_moved(self, edited: ProxySetup) -> list[str]:
+    def _list_switched(self, edited: ProxySetup) -> list[str]:
         """The routes that now lead to another pool."""
         kept = {route.name for route in edited.list_routes()}
         elsewhere = {route.name for route in edited.configuration.list_routes()} - kept

@@ -1,20 +1,22 @@
 """The scenario of an edited pool: its own balancer, with the requests and the machines of the base."""
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
 from typing import NamedTuple
 
 from simulator.importers.proxies.derivation import Server
+from simulator.importers.proxies.edits.moves import Arrival, Move, exchange_requests
 from simulator.importers.proxies.edits.pairing import pair_names
-from simulator.importers.proxies.edits.requests import BaseRequests
+from simulator.importers.proxies.edits.requests import ALL, BaseRequests, Routed
 from simulator.importers.proxies.scenario import lay_over, record_origin
 from simulator.importers.proxies.setup import ProxySetup
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.recordings.recording import Recording
 from simulator.systems.load_balancer.config import Config, ServerGroup
+from simulator.systems.load_balancer.config.workload import RequestClass
 
 _OF_TRAFFIC = ("example_traffic", "local_servers", "assumed_routes")
 """The findings of the base that hold for every edit."""
@@ -47,15 +49,21 @@ class BasePool:
         self._hash, self._hash_keys = self.setup.derive().hash, hash_keys
         self._rehashed: dict[tuple[str, str], Recording] = {}
         self._frame = {name: value for name, value in bare(document.document()).items() if name != "compare"}
-        self._requests = BaseRequests(self.setup, self._origin, self._config, log)
+        self.log = log
+        self._exchanged: dict[tuple[object, ...], Recording] = {}
+        self.requests = BaseRequests(self.setup, self._origin, self._config, log)
 
-    def apply_edit(self, edited: ProxySetup) -> EditedPool:
-        """edited: the same pool in the other version. Raises Mistake.
+    def apply_edit(self, edited: ProxySetup, leaving: Sequence[Move] = (), arriving: "Sequence[tuple[BasePool, Move]]" = ()) -> EditedPool:
+        """edited: the same pool in the other version. Each arrival gets a class and a route after the others. Raises Mistake.
 
         Which responses are streamed is a fact that only the base's timeouts show, so a shorter timeout cuts the others off.
         """
-        routed = self._requests.route(edited)
-        log = self._rehash(routed.log, edited.derive().hash) if routed.log else None
+        routed, hash_name = self.requests.route(edited, leaving), edited.derive().hash
+        log = self._rehash(routed.log, hash_name) if routed.log else None
+        if log and (leaving or arriving):
+            arrivals = [Arrival(move, pool._rehash(pool.log, hash_name)) for pool, move in arriving if pool.log]
+            log = self._exchange(log, routed.classes or [ALL], leaving, arrivals)
+            routed = _add_arrivals(routed, edited, [move for _pool, move in arriving])
         machines, servers = self._arrange_machines(edited)
         old = self._config.model_copy(update={"classes": routed.classes, "servers": machines})
         findings = [found for found in self._origin.report if found.reason in _OF_TRAFFIC]
@@ -67,6 +75,14 @@ class BasePool:
         document = parse(self._frame | {"config": config, "proxy": record_origin(overlay, findings, self._origin.guesses)})
         inputs = {log.key: log} if log else {}
         return EditedPool(document, overlay.setup, inputs, servers, routed.parents, routed.strayed)
+
+    def _exchange(self, log: Recording, classes: list[RequestClass], leaving: Sequence[Move], arrivals: list[Arrival]) -> Recording:
+        """The latest is kept, with what was resampled from it."""
+        moves = [(log, move) for move in leaving] + [(source, move) for move, source in arrivals]
+        key = log.key, *((source.key, move.parent, move.endpoints) for source, move in moves)
+        if key not in self._exchanged:
+            self._exchanged = {key: exchange_requests(log, classes, leaving, arrivals)}
+        return self._exchanged[key]
 
     def _rehash(self, log: Recording, name: str | None) -> Recording:
         """A recording has only the hash that the base uses. With another, few clients or one hot URL may overload a server."""
@@ -89,3 +105,14 @@ class BasePool:
         for index, place in servers.items():
             new[place] = kinds.index(kinds[index])
         return [old[index].model_copy(update={"count": len(list(run))}) for index, run in groupby(new)], servers
+
+
+def _add_arrivals(routed: Routed, edited: ProxySetup, moves: Sequence[Move]) -> Routed:
+    """The classes and routes for a recording from `exchange_requests`."""
+    groups = list(routed.groups) or [[edited.selection.position or 0]]
+    arrivals = [move.request_class.model_copy(update={"route": route}) for route, move in enumerate(moves, len(groups))]
+    classes = [*(routed.classes or [ALL]), *arrivals]
+    return routed._replace(
+        classes=[each.model_copy(update={"kind": kind, "endpoint": None}) for kind, each in enumerate(classes)],
+        groups=[*groups, *([move.position] for move in moves)],
+    )

@@ -1,13 +1,15 @@
-"""What the verdict on an edit rests on. The base fixes all of it."""
+"""What the verdict on an edit rests on."""
 
 from dataclasses import replace
 from typing import NamedTuple, cast
 from weakref import WeakKeyDictionary
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.redaction import write_name
+from simulator.reports.sentences import shortlist
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Fact
-from simulator.studies.edit.variants import PoolVariant
+from simulator.studies.edit.variants import PoolVariant, Variant
 from simulator.studies.edit.verdict.table import build_grid
 from simulator.studies.stress.balancer.plan import Details
 from simulator.studies.stress.verdict import guesses
@@ -15,6 +17,7 @@ from simulator.studies.stress.verdict.balancer import conditions
 from simulator.studies.stress.verdict.model import Input
 
 _GUESS = N_("{value} (a guess)")
+_MOVED = N_("Requests to {routes} move from {old} to {new}, and are assumed to need the same work there.")
 _NOT_REPRODUCED = N_("a replay that does not reproduce the log")
 
 
@@ -35,6 +38,14 @@ def describe_conditions(base: PoolVariant) -> Conditions:
     if base not in _described:
         _described[base] = _build_conditions(base)
     return _described[base]
+
+
+def describe_moves(edited: Variant) -> list[str]:
+    """A sentence for each pair of pools between which the edit moves requests."""
+    endpoints: dict[tuple[str, str], list[str]] = {}
+    for source, move in edited.moves:
+        endpoints.setdefault((source.name, write_name(move.pool)), []).extend(move.endpoints)
+    return [Phrase(_MOVED, routes=shortlist(list(dict.fromkeys(names))), old=old, new=new) for (old, new), names in endpoints.items()]
 
 
 def describe_inputs(details: Details) -> tuple[Input, ...]:

@@ -8,7 +8,7 @@ from simulator.reports.sentences import shortlist
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.edit.model import Place
 
-MAX_TEXT = 200
+MAX_TEXT, MAX_NUMBERS = 200, 5
 
 
 def list_places(hunks: Iterable[Hunk]) -> tuple[Place, ...]:
@@ -21,13 +21,16 @@ def list_places(hunks: Iterable[Hunk]) -> tuple[Place, ...]:
 
 
 def name_places(places: Sequence[Place], has_files: bool) -> str:
-    """Such as "line 3 and line 16". has_files: the configuration has several."""
-    return shortlist(list(dict.fromkeys(_name_place(place, has_files) for place in places)))
-
-
-def _name_place(place: Place, has_files: bool) -> str:
-    name = Phrase(N_("{file}, line {line}") if has_files else N_("line {line}"), file=place.file, line=place.line)
-    return Phrase(N_("the removal after {place}"), place=name) if place.is_removed else name
+    """Such as "lines 3 and 16 of nginx.conf". has_files: the configuration has several."""
+    numbers: dict[tuple[str, bool], dict[str, None]] = {}
+    for place in places:
+        numbers.setdefault((place.file, place.is_removed), {})[str(place.line)] = None
+    names = []
+    for (file, is_removed), lines in numbers.items():
+        name = Phrase(N_("line {line}") if len(lines) == 1 else N_("lines {line}"), line=shortlist(list(lines), MAX_NUMBERS))
+        name = Phrase(N_("{lines} of {file}"), lines=name, file=file) if has_files else name
+        names.append(Phrase(N_("the removal after {place}"), place=name) if is_removed else name)
+    return shortlist(names)
 
 
 def _quote(line: Line) -> str:

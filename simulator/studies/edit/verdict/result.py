@@ -5,12 +5,12 @@ from dataclasses import replace
 from simulator.engine.words import N_
 from simulator.reports.headline import headline
 from simulator.reports.model import Severity
-from simulator.reports.sentences import capitalised
+from simulator.reports.sentences import capitalised, joined
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.model import EditResult
-from simulator.studies.edit.verdict.conditions import describe_conditions, describe_inputs
+from simulator.studies.edit.verdict.conditions import describe_conditions, describe_inputs, describe_moves
 from simulator.studies.edit.verdict.findings import list_findings
 from simulator.studies.edit.verdict.headline import decide_verdict
 from simulator.studies.edit.verdict.places import list_places
@@ -50,16 +50,17 @@ def _add_verdict(comparison: Comparison, result: EditResult) -> EditResult:
     pools = [describe_conditions(pool) for pool in base.pools.values()]
     general = list(dict.fromkeys(text for pool in pools for text in pool.general))
     assumptions = [*general, *(text for pool in pools for text in pool.assumptions)]
+    moves = describe_moves(edited)
     warnings = [text for pool in pools for text in pool.warnings]
     is_regression = any(finding.change == "worse" for finding in result.findings)
     is_doubtful = verdict.severity is Severity.OK and any(pool.misses_log for pool in pools)
     return replace(
         result,
         headline=headline(general, [verdict.claim]),
-        detail=verdict.detail,
+        detail=joined(verdict.detail, *moves[:1]),
         severity=Severity.UNDECIDED if is_doubtful else verdict.severity,
         is_regression=is_regression or (None if comparison.stage == "checks" else False),
         assumptions=tuple(map(capitalised, dict.fromkeys(assumptions))),
-        warnings=tuple(dict.fromkeys([*list_untested(comparison), *warnings])),
+        warnings=tuple(dict.fromkeys([*moves, *list_untested(comparison), *warnings])),
         focus=verdict.focus,
     )

@@ -37,7 +37,7 @@ def build_grid(pool: PoolVariant, outcomes: Sequence[Outcome | None] = ()) -> Gr
     """The pool as the only row of a stress test, which explains its cells. outcomes: one for each test."""
     pilot = pool.planned.pilot
     capacity, base_capacity = sum(list_capacities(pool.config)), sum(list_capacities(get_balancer(pool.planned.document)))
-    load = pilot["load"] * base_capacity / capacity if capacity else pilot["load"]
+    load = pool.traffic_factor * pilot["load"] * base_capacity / capacity if capacity else pilot["load"]
     results: dict[Task, TaskResult] = {SETUP: pilot | {"victims": pool.victims, "load": load}}
     results |= {Task(OWN_ROW, test): outcome.result for test, outcome in enumerate(outcomes) if outcome}
     return Grid(pool.document, pool.details, results)
@@ -74,7 +74,7 @@ def _build_row(
 ) -> EditRow:
     grid = build_grid(pool, [comparison.outcomes.get(pair.edited.key) for pair in pairs])
     cells = {pair.test["key"]: _describe_cell(comparison, pair, grid, index, changes) for index, pair in enumerate(pairs)}
-    rate = number(significant(pool.planned.pilot["rate_per_s"], 2))
+    rate = number(significant(pool.traffic_factor * pool.planned.pilot["rate_per_s"], 2))
     servers = counted(sum(group.count for group in pool.config.servers if not group.disabled), SERVERS)
     source = comparison.baseline.log_name if pool.planned.inputs else Phrase(N_("example"))
     return EditRow(

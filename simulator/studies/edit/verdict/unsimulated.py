@@ -23,10 +23,10 @@ def list_unsimulated(comparison: Comparison) -> Iterator[Unsimulated]:
     """Pools and routes first. The lines are complete only when the comparison is done."""
     base, edited = comparison.base, comparison.edited
     for key, pool in base.pools.items():
-        if key not in edited.pools:
-            yield Unsimulated(Phrase(_REMOVED, pool=pool.planned.name))
-        elif strayed := edited.pools[key].edited.strayed:
+        if key in edited.pools and (strayed := edited.pools[key].edited.strayed):
             yield Unsimulated(Phrase(_STRAYED, routes=shortlist(strayed), pool=pool.planned.name))
+        elif key not in edited.pools and key not in edited.emptied:
+            yield Unsimulated(Phrase(_REMOVED, pool=pool.planned.name))
     for name in edited.added:
         yield Unsimulated(Phrase(_ADDED, pool=name))
     if places := list_places(sorted(comparison.suspects.unsimulated)):
