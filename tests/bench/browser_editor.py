@@ -21,26 +21,34 @@ TARGETS_S = {"first numbers": 0.4, "final table": 1.0, "final verdict": None}
 KEY_MS, PAUSE_MS = 100, 1000
 """Between two keys, and after a verdict. The search for remedies is still running when the next edit begins."""
 
-OBSERVE = """
+OBSERVE = r"""
+const NAMES = ["first numbers", "final table", "final verdict"];
+const REACHED = { preview: 1, table: 1, checks: 2, lines: 2, done: 3 };
 window.times = {};
-const observe = ({ data }) => {
-    const stage = /"stage": ?"(\\w+)"/.exec(typeof data === "string" ? data : JSON.stringify(data))?.[1];
-    const reached = { preview: 1, table: 1, checks: 2, lines: 2, done: 3 }[stage];
-    if (!reached) return;
+addEventListener("keydown", () => (window.times = { typed: performance.now() }), true);
+const noteEdit = (data) => {
+    const id = /"id":(\d+),"kind":"edit"/.exec(data?.text ?? (typeof data === "string" ? data : ""))?.[1];
+    if (id) window.times = { typed: times.typed, id };
+};
+const noteResult = ({ data }) => {
+    const [, id, stage] = /"id": ?(\d+), ?"reply".*?"stage": ?"(\w+)"/.exec(data?.text ?? data) ?? [];
+    if (!id || id !== times.id) return; // that of an earlier key
     const seen = times;
-    const note = () => NAMES.slice(0, reached).forEach((name) => (seen[name] ??= performance.now()));
+    const note = () => NAMES.slice(0, REACHED[stage]).forEach((name) => (seen[name] ??= performance.now()));
     requestAnimationFrame(() => setTimeout(note)); // after the frame that shows it
 };
-const NAMES = ["first numbers", "final table", "final verdict"];
-for (const name of ["WebSocket", "Worker"]) {
+for (const [name, send] of [["WebSocket", "send"], ["Worker", "postMessage"]]) {
     window[name] = class extends window[name] {
         constructor(...values) {
             super(...values);
-            this.addEventListener("message", observe);
+            this.addEventListener("message", noteResult);
+        }
+        [send](...values) {
+            noteEdit(values[0]);
+            super[send](...values);
         }
     };
 }
-addEventListener("keydown", () => (window.times = { typed: performance.now() }), true);
 """
 SELECT = """([line, replaced]) => {
     const nodes = document.createTreeWalker(line, NodeFilter.SHOW_TEXT);
