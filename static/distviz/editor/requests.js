@@ -23,7 +23,9 @@ export class Requests {
   add(kind, body, onReply) {
     for (const earlier of this.list()) if (supersedes(kind, earlier.kind)) this.finish(earlier);
     const request = { id: this.nextId(), kind, body, onReply };
-    request.finished = new Promise((resolve, reject) => Object.assign(request, { resolve, reject }));
+    request.finished = new Promise((resolve, reject) =>
+      Object.assign(request, { resolve, reject }),
+    );
     this.#byId.set(request.id, request);
     return request;
   }
