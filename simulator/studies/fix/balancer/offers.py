@@ -27,7 +27,7 @@ class Offers:
 
 
 def sort_remedies(candidates: Candidates, site: Site) -> Generator[None, None, Offers]:
-    """The menu has the remedies that change something, alone or after one of OPENERS. It yields before each, whose check patches the file."""
+    """The menu has the remedies that change something, alone or after one of OPENERS. It yields before it checks each."""
     offers, items = Offers(withheld=explain_shape(candidates.document)), dict[str, Item]()
     # Of equally good remedies the search takes the earlier, so KINDS is the order of preference.
     for before, remedy in sorted(_explore(candidates), key=lambda explored: [*KINDS].index(explored[1].kind)):
