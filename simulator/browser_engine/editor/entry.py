@@ -12,14 +12,15 @@ The message {"is": "ended", "error"} says that the session is lost. Without an e
 
 import json
 from collections.abc import Mapping
+from typing import TypedDict
 
 from simulator.browser_engine import entry
 from simulator.browser_engine.editor.assistant import Assistant, pack_outcomes, unpack_outcomes
 from simulator.browser_engine.failures import as_mistake
 from simulator.engine.runtime.garbage import rare_collections
 from simulator.reports.language import ENGLISH, override
-from simulator.stage.data import JsonObject
 from simulator.studies.edit.editor.scheduler import Scheduler, describe_error
+from simulator.studies.edit.editor.session import Body
 
 PRELOAD = (
     "chardet",
@@ -35,6 +36,16 @@ WARM_UP_ID = 0
 """A page counts from 1."""
 
 
+class Command(TypedDict, total=False):
+    """What the page sends under "editor"."""
+
+    do: str
+    id: int
+    kind: str
+    body: Body
+    cells: str
+
+
 class Editor:
     """The conversation with one page. A worker gets messages only between steps, so stale work ends with its current cell."""
 
@@ -44,7 +55,7 @@ class Editor:
         self._scheduler = Scheduler()
         self._is_sharing = False
 
-    def receive(self, message: JsonObject, language: str) -> None:
+    def receive(self, message: Command, language: str) -> None:
         """Handle one message."""
         self._language = language
         match message["do"]:
