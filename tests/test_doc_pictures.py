@@ -32,7 +32,7 @@ def test_every_picture_is_small_and_described():
     [
         (["raft"], ["raft.webp"]),
         (["docs/guides/draw.md", "workbench"], ["workbench.webp"]),
-        (["README", "first-fault.webp"], ["crash.gif", "first-fault.webp"]),
+        (["README", "first-fault.webp"], ["edit.gif", "crash.gif", "first-fault.webp"]),
         ([], list(RECIPES)),
     ],
 )

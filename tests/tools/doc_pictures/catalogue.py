@@ -11,6 +11,7 @@ from tests.tools.doc_pictures.visit import Visit
 
 FOLDER = DOCS / "images"
 RECIPES: dict[str, Callable[[Visit], bytes]] = {
+    "edit.gif": editing.film_edit,
     "crash.gif": exploring.film_crash,
     "home.webp": exploring.show_home_page,
     "first-fault.webp": exploring.crash_slow_server,

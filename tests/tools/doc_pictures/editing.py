@@ -1,6 +1,7 @@
-"""The recipe for the guide to the page "Test a config"."""
+"""The recipes of the page "Test a config"."""
 
-from tests.tools.doc_pictures.visit import Visit
+from tests.tools.doc_pictures.film import Film
+from tests.tools.doc_pictures.visit import TRANSITIONS_MS, Visit
 
 
 def edit_sample(visit: Visit) -> bytes:
@@ -13,3 +14,30 @@ def edit_sample(visit: Visit) -> bytes:
     page.locator(".edit-table [data-change=worse]").first.click()
     page.locator(".config-note:not(.is-stale)").get_by_role("button", name="Apply").wait_for()
     return visit.photograph()
+
+
+def film_edit(visit: Visit) -> bytes:
+    """A line is typed, makes a test worse, and the note's remedy is applied. The waits for results are cut."""
+    page, film = visit.page, Film(visit, 1280, 760)
+    apply = page.locator(".config-note:not(.is-stale)").get_by_role("button", name="Apply")
+    page.goto("/test/")
+    visit.press("NGINX")
+    apply.wait_for()
+    page.locator(".cm-line", has_text="upstream shop").click()
+    page.keyboard.press("End")
+    page.wait_for_timeout(TRANSITIONS_MS)
+    film.shoot(2)
+    page.keyboard.insert_text("\n        least_conn;")
+    film.shoot(0.5)
+    page.locator(".edit-table [data-change=worse]").first.click()
+    apply.wait_for()
+    page.wait_for_timeout(TRANSITIONS_MS)
+    for _frame in range(12):
+        film.shoot(0.25)
+    apply.hover()
+    film.shoot(1.5)
+    apply.click()
+    page.get_by_role("heading", name="improves").filter(has_not_text="worse").wait_for()
+    page.wait_for_timeout(2 * TRANSITIONS_MS)
+    film.shoot(4)
+    return film.encode()
