@@ -108,6 +108,18 @@ def test_an_outdated_remedy_does_not_overwrite_typing(page, editor):
     assert editor.answer_edit()["sites/shop.conf"] == SHOP + "# mine"
 
 
+@pytest.mark.parametrize(("line", "key"), [(2, "End"), (3, "Home"), (1, "End")])
+def test_typing_beside_a_note_changes_nothing_else(page, editor, line, key):
+    lines = ["a;", "b;", "c;", "d;"]
+    editor.start({"shop.conf": "\n".join(lines)}, {"notes": [make_note(file="shop.conf", line=2)]})
+    expect(page.get_by_role("note")).to_be_visible()
+    page.locator(".cm-line").nth(line - 1).click()
+    page.keyboard.press(key)
+    page.keyboard.type("#")
+    lines[line - 1] = lines[line - 1] + "#" if key == "End" else "#" + lines[line - 1]
+    assert editor.answer_edit()["shop.conf"] == "\n".join(lines)
+
+
 def test_a_note_above_the_cursor_does_not_move_it(page, editor):
     editor.start({"shop.conf": SHOP + "\n" * 6})
     page.set_viewport_size({"width": 1280, "height": 620})

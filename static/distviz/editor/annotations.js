@@ -37,12 +37,18 @@ function buildLayer(items, doc) {
     const { from, to } = doc.line(Math.max(1, Math.min(doc.lines, line)));
     lines.push(cm.Decoration.line({ class: className }).range(from));
     gutter.push(new GutterClass(className).range(from));
-    if (block)
-      lines.push(
-        cm.Decoration.widget({ widget: new Block(block), block: true, side: 1 }).range(to),
-      );
+    if (block) lines.push(placeBlock(block, to, doc));
   }
   return { lines: cm.Decoration.set(lines, true), gutter: cm.RangeSet.of(gutter, true) };
+}
+
+/**
+ * Above the next line, if there is one. With a block that hangs on the end of a line, CodeMirror
+ * loses the line break when it reads a character that was typed there.
+ */
+function placeBlock(content, end, doc) {
+  const [at, side] = end < doc.length ? [end + 1, -1] : [end, 1];
+  return cm.Decoration.widget({ widget: new Block(content), block: true, side }).range(at);
 }
 
 class GutterClass extends cm.GutterMarker {
