@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 from typing import NamedTuple
 
-from simulator.importers.proxies.edits.differences import Hunk, list_hunks, revert, split_hunk
+from simulator.importers.proxies.edits.differences import Hunk, find_keyword, list_hunks, revert, split_hunk
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.baseline import Baseline
 from simulator.studies.edit.variants import Variant
@@ -43,6 +43,7 @@ class Suspects:
         self._read[tuple(self.hunks)] = self._base
         found: list[tuple[Hunk, ...]] = []
         yield from self._bisect(tuple(self.hunks), found)
+        found = _merge_by_directive(found) if len(found) > MAX_SUSPECTS else found
         size = max(1, ceil(len(found) / MAX_SUSPECTS))
         for first in range(0, len(found), size):
             hunks = tuple(hunk for group in found[first : first + size] for hunk in group)
@@ -121,6 +122,15 @@ def _is_nested_differently(base: Variant, edited: Variant) -> bool:
 
     pairs = zip(base.version.texts.values(), edited.version.texts.values(), strict=False)
     return any(read_outline(product, old.encode()) != read_outline(product, new.encode()) for old, new in pairs if old != new)
+
+
+def _merge_by_directive(groups: Sequence[tuple[Hunk, ...]]) -> list[tuple[Hunk, ...]]:
+    """An edit is often large because it changes every server alike."""
+    merged: dict[str, tuple[Hunk, ...]] = {}
+    for hunks in groups:
+        keyword = find_keyword((hunks[0].new or hunks[0].old)[0])
+        merged[keyword] = merged.get(keyword, ()) + hunks
+    return list(merged.values())
 
 
 def _halve(hunks: tuple[Hunk, ...]) -> tuple[tuple[Hunk, ...], tuple[Hunk, ...]]:

@@ -83,6 +83,12 @@ def test_lines_that_are_each_enough_are_named_together():
     assert list_lines(result) == [("main.conf", line) for line in (2, 3, 4)]
 
 
+def test_many_changed_servers_do_not_share_the_blame():
+    base = SHOP.replace("upstream shop {", "upstream shop {" + "".join(f"\n    server 10.0.2.{host}:80 max_fails=0;" for host in range(9)))
+    edited = base.replace("max_fails=0", "max_fails=0 weight=2").replace("10s", "100ms")
+    assert list_lines(compare(base, edited, tests=["none"], traffic={"rate_per_s": 20})) == [("main.conf", 20)]
+
+
 def test_a_renaming_is_not_blamed():
     assert list_lines(compare(SHOP, SHORT.replace("shop", "web"), tests=["none"])) == [("main.conf", 11)]
 

@@ -46,8 +46,8 @@ def split_hunk(hunk: Hunk) -> list[Hunk]:
     old = [line for line in hunk.old if f" {line.words} " not in new_words]
     new = [line for line in hunk.new if f" {line.words} " not in old_words]
     parts = []
-    for keyword in dict.fromkeys(_find_keyword(line) for line in (*new, *old)):
-        removed, added = ([line for line in lines if _find_keyword(line) == keyword] for lines in (old, new))
+    for keyword in dict.fromkeys(find_keyword(line) for line in (*new, *old)):
+        removed, added = ([line for line in lines if find_keyword(line) == keyword] for lines in (old, new))
         for before, after in zip_longest(removed, added):
             place = after.number - 1 if after else hunk.after
             parts.append(Hunk(hunk.path, place, (before,) if before else (), (after,) if after else ()))
@@ -117,5 +117,6 @@ def _join(lines: Iterable[Line]) -> str:
     return f" {' '.join(line.words for line in lines)} "
 
 
-def _find_keyword(line: Line) -> str:
+def find_keyword(line: Line) -> str:
+    """Its directive or key."""
     return line.words.split()[0]
