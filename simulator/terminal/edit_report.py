@@ -5,7 +5,15 @@ from typing import NamedTuple
 
 from simulator.reports.sentences import enumerated
 from simulator.scenarios.mistake import counted
-from simulator.studies.edit.exports.digest import MEASURE, choose_detail, describe_conditions, group_findings, has_moved, order_rows
+from simulator.studies.edit.exports.digest import (
+    MEASURE,
+    choose_detail,
+    describe_conditions,
+    group_findings,
+    has_moved,
+    list_other_assumptions,
+    order_rows,
+)
 from simulator.studies.edit.model import EditCell, EditResult, EditRow, Place
 from simulator.terminal.page import Cell, Page, Styled, Tone
 from simulator.terminal.report_page import TONES
@@ -45,7 +53,7 @@ def _write_report(page: Page, result: EditResult, room: Room) -> None:
     page.section()
     left_out = _write_findings(page, result, room)
     page.items(Tone.WARNING, result.warnings[: room.warnings])
-    assumptions = enumerated(result.assumptions[: room.assumptions])
+    assumptions = enumerated(list_other_assumptions(result)[: room.assumptions])
     notes = [describe_conditions(result, rows), f"Assumes: {assumptions}." if assumptions else "", result.basis * (room == Room())]
     if any(notes):
         page.item(Tone.NOTE, " ".join(filter(None, notes)))

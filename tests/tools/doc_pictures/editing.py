@@ -18,8 +18,9 @@ def edit_sample(visit: Visit) -> bytes:
 
 def film_edit(visit: Visit) -> bytes:
     """A line is typed, makes a test worse, and the note's remedy is applied. The waits for results are cut."""
-    page, film = visit.page, Film(visit, 1280, 760)
+    page, film = visit.page, Film(visit, 1280, 846)
     apply = page.locator(".config-note:not(.is-stale)").get_by_role("button", name="Apply")
+    fault = page.locator(".edit-lanes").get_by_text("returns errors").first
     page.goto("/test/")
     visit.press("NGINX")
     apply.wait_for()
@@ -29,15 +30,18 @@ def film_edit(visit: Visit) -> bytes:
     film.shoot(2)
     page.keyboard.insert_text("\n        least_conn;")
     film.shoot(0.5)
-    page.locator(".edit-table [data-change=worse]").first.click()
+    page.locator(".edit-table [data-change=worse]").first.wait_for()
     apply.wait_for()
-    page.wait_for_timeout(TRANSITIONS_MS)
+    page.locator(".cm-line", has_text="server 10.0.1.11").scroll_into_view_if_needed()
+    fault.wait_for()
     for _frame in range(12):
         film.shoot(0.25)
     apply.hover()
     film.shoot(1.5)
     apply.click()
     page.get_by_role("heading", name="improves").filter(has_not_text="worse").wait_for()
-    page.wait_for_timeout(2 * TRANSITIONS_MS)
+    page.locator(".edit-verdict", has_text="Reverting").wait_for()
+    page.wait_for_timeout(TRANSITIONS_MS)
+    fault.wait_for()
     film.shoot(4)
     return film.encode()

@@ -60,3 +60,9 @@ def describe_conditions(result: EditResult, rows: Sequence[EditRow]) -> str:
         conditions = Phrase(N_("{title}: {text}"), title=rows[0].title, text=conditions)
     guessed = [each.text for each in result.inputs if each.is_guessed]
     return joined(conditions, Phrase(N_("Inputs: {inputs}."), inputs=shortlist(guessed)) if guessed else "")
+
+
+def list_other_assumptions(result: EditResult) -> list[str]:
+    """Those that `describe_conditions` does not name."""
+    named = {each.text for each in result.inputs if each.is_guessed}
+    return [text for text in result.assumptions if text not in named]

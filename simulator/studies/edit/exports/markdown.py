@@ -9,7 +9,15 @@ from simulator.rendering.told import said
 from simulator.reports.model import Severity
 from simulator.reports.sentences import counted, enumerated, joined, sentence
 from simulator.scenarios.mistake import Phrase
-from simulator.studies.edit.exports.digest import MEASURE, choose_detail, describe_conditions, group_findings, has_moved, order_rows
+from simulator.studies.edit.exports.digest import (
+    MEASURE,
+    choose_detail,
+    describe_conditions,
+    group_findings,
+    has_moved,
+    list_other_assumptions,
+    order_rows,
+)
 from simulator.studies.edit.model import EditCell, EditResult, EditRow, Place
 
 MAX_ROWS, MAX_WORSE, MAX_BETTER, MAX_UNSIMULATED, MAX_WARNINGS, MAX_QUOTED, MAX_ASSUMPTIONS = 5, 3, 1, 2, 2, 2, 3
@@ -101,7 +109,7 @@ def _quote_line(place: Place) -> str:
 
 
 def _list_assumptions(result: EditResult) -> str:
-    shown = enumerated(result.assumptions[:MAX_ASSUMPTIONS])
+    shown = enumerated(list_other_assumptions(result)[:MAX_ASSUMPTIONS])
     return sentence(Phrase(N_("Assumptions: {assumptions}"), assumptions=shown)) if shown else ""
 
 
