@@ -5,7 +5,7 @@ import pytest
 from tests.manual_pages import DOCS, PAGES, ROOT
 from tests.tools.doc_pictures.catalogue import FOLDER, RECIPES, choose_pictures, find_pictures
 
-WITHOUT_A_SCREEN = {"add-a-strategy", "add-a-system", "extend-the-course", "python", "static-site"}
+WITHOUT_A_SCREEN = {"add-a-strategy", "add-a-system", "extend-the-course", "pull-requests", "python", "static-site"}
 """Guides to the terminal or to code."""
 MAX_BYTES = {".webp": 150_000, ".gif": 700_000}
 

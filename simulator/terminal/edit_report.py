@@ -81,7 +81,7 @@ def _format_row(page: Page, row: EditRow) -> Iterator[Sequence[Cell]]:
     """The base has a line of its own, since both values side by side would not fit."""
     yield Styled(row.title, "bold"), *(_format_cell(page, cell) for cell in row.cells)
     if any(map(has_moved, row.cells)):
-        yield Styled("  base", "dim"), *(Styled(f"{cell.mark or cell.before.text}  " if cell.before else "", "dim") for cell in row.cells)
+        yield Styled("  base", "dim"), *(Styled(f"{cell.before.text}  " if cell.before else "", "dim") for cell in row.cells)
 
 
 def _format_cell(page: Page, cell: EditCell) -> Cell:

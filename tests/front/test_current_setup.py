@@ -5,7 +5,7 @@ PLACEHOLDER = """async () => {
   const { html, render } = await import("/static/distviz/lib/html.js");
   const found = { workers: 2, workers_from: "log", groups: [{ workers: 5 }, { workers: 2 }, { workers: 2 }] };
   const place = document.createElement("div");
-  render(html`<${CurrentSetup} setup=${{}} found=${found} />`, place);
+  render(html`<${CurrentSetup} setup=${{}} found=${found} strategies=${{}} />`, place);
   return place.querySelector("#mapping-workers").placeholder;
 }"""
 

@@ -61,7 +61,7 @@ class EditRow:
 class EditFinding:
     """A test or a check that got better or worse in one pool. pool, test: their keys. title: such as "Errors in shop".
 
-    text: a sentence with both numbers. cause: a sentence, or empty for a check. before, after: the shares in `text`.
+    text: a sentence with both numbers. cause: a sentence, which may be empty. before, after: the shares in `text`.
     lines: those that are responsible; empty until the result is complete. evidence: a sentence on what reverting them gives.
     """
 
@@ -80,10 +80,14 @@ class EditFinding:
 
 @dataclass(frozen=True, slots=True)
 class Unsimulated:
-    """A part of the edit whose effect is not known. lines: empty if it is about a pool or a route."""
+    """A part of the edit whose effect is not known. lines: empty if it is about a pool or a route.
+
+    risk: requests no longer reach their pool, or the proxy may refuse a directive or its value.
+    """
 
     text: str
     lines: tuple[Place, ...] = ()
+    risk: Literal["unrouted", "invalid", ""] = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,9 +20,12 @@ export class Workspace {
   #store = new DraftStore();
   #stopSaving = () => {};
   #storing = Promise.resolve();
+  #writes = 0;
 
   constructor(connection) {
     this.connection = connection;
+    // The browser's question gives a save that is under way the time to finish.
+    addEventListener("beforeunload", (event) => this.#writes > 0 && event.preventDefault());
   }
 
   async start() {
@@ -116,7 +119,8 @@ export class Workspace {
     const save = async () => {
       if (saved === draft.state.peek() || draft.isEmpty.peek()) return;
       saved = draft.state.peek();
-      await this.#store.save(saved);
+      this.#writes += 1;
+      await this.#store.save(saved).finally(() => (this.#writes -= 1));
       this.isUnsaved.value = false;
     };
     this.#stopSaving = effect(() => void (draft.state.value && this.#use(save)));

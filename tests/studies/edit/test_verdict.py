@@ -125,7 +125,7 @@ def test_comments_and_formatting_run_nothing():
 )
 def test_an_edit_that_is_not_simulated_gets_no_verdict(old, new):
     result = compare(SHOP, SHOP.replace(old, new), write_log(), tests=["none"])
-    assert (result.severity, result.is_regression) == (Severity.UNDECIDED, False)
+    assert (result.severity, result.is_regression) == (Severity.WARNING if "search" in new else Severity.UNDECIDED, False)
     assert [place.line for part in result.unsimulated for place in part.lines] == [8]
     assert len(result.unsimulated) == 1 + ("search" in new)
 
@@ -142,3 +142,24 @@ def test_a_preview_is_marked_and_has_no_verdict():
     comparison.outcomes[cell.key] = compute_cell(cell)
     result = describe_comparison(comparison)
     assert (len(cell.seeds), find_cell(result, "none").is_provisional, result.is_regression, result.headline) == (1, True, None, "")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "risk"),
+    [
+        ("default_backend shop", "default_backend shpo", "unrouted"),
+        ("default_backend shop", "", "unrouted"),
+        ("roundrobin", "leastcon", "invalid"),
+    ],
+)
+@pytest.mark.parametrize("base", [pool_files.HAPROXY, pool_files.HAPROXY.replace("use_backend", "# use_backend")], ids=["two", "one"])
+def test_an_edit_that_may_take_the_site_down_is_no_plain_unknown(base, old, new, risk):
+    result = compare(base, base.replace(old, new), tests=["none"])
+    assert (result.severity, result.unsimulated[0].risk) == (Severity.WARNING, risk)
+
+
+def test_a_short_timeout_is_not_taken_for_lateness():
+    result = compare(
+        SHOP, SHORT.replace("100ms;", "100ms; proxy_next_upstream off;"), tests=["none"], traffic={"workers": 100, "rate_per_s": 20}
+    )
+    assert "timeout" in find_cell(result, "none").cause

@@ -114,10 +114,10 @@ class BaseRequests:
         self._choices = {name: (request, _choose(self._setup, request)) for name, request in requests.items() if request.target}
 
     def _list_switched(self, edited: ProxySetup) -> list[str]:
-        """The routes that now lead to another pool."""
+        """The routes that now lead to another pool; or all, if none is left. Such a file is otherwise read as a snippet."""
         kept = {route.name for route in edited.list_routes()}
         elsewhere = {route.name for route in edited.configuration.list_routes()} - kept
-        return [route.name for route in drop_side_routes(self._setup.list_routes()) if route.name in elsewhere]
+        return [route.name or "/" for route in drop_side_routes(self._setup.list_routes()) if route.name in elsewhere or not kept]
 
     def _divide_assumed(self, edited: ProxySetup, pairs: Mapping[int, int]) -> Iterator[_Part]:
         """As without an edit, the first route of a class gets most of its requests. New routes take theirs from the main one."""

@@ -47,11 +47,12 @@ def _rank(finding: EditFinding) -> tuple[bool, bool, bool, float]:
 def _describe_change(comparison: Comparison, pair: Pair, change: Change, columns: Sequence[StressTest], row: EditRow) -> EditFinding:
     key, share = pair.test["key"], change.share
     name: str
+    cause: str
     if pair.edited.is_check:
         name, cause = Phrase(CHECKS[key].title), Phrase(CHECKS[key].reason)
     else:
         index = [test.key for test in columns].index(key)
-        name, cause = columns[index].title, sentence(row.cells[index].cause)
+        name, cause = columns[index].title, "" if share.kind == "failed" else sentence(row.cells[index].cause)  # it explains late ones too
     before, after = (Value(value, format_share(value, share.budget)) for value in (share.before, share.after))
     if share.route is None:
         text = Phrase(_SHARES[share.kind], before=before.text, after=after.text)
@@ -77,4 +78,4 @@ def _blame_lines(comparison: Comparison, pair: Pair, change: Change) -> tuple[tu
         Phrase(_REVERTED, lines=name_places(places, has_files), share=format_share(reverted, change.share.budget))
         for places, reverted in blamed[:MAX_REVERTS]
     ]
-    return tuple(place for places, _reverted in blamed for place in places), joined(*sentences)
+    return tuple(place for places, _reverted in blamed for place in places), joined(*dict.fromkeys(sentences))

@@ -15,6 +15,10 @@ _CHECKS = (N_("{count} check"), N_("{count} checks"))
 _BETTER = N_("your edit improves {better}")
 _WORSE = N_("your edit makes {worse} worse")
 _BOTH = N_("your edit improves {better} and makes {worse} worse")
+_RISKS = {
+    "unrouted": N_("your edit takes requests away from their pool, which is not simulated"),
+    "invalid": N_("your edit has a line that may be invalid"),
+}
 _FINDING = N_("{title}: {text}")
 
 
@@ -29,16 +33,19 @@ class Verdict(NamedTuple):
 
 def decide_verdict(result: EditResult, is_edited: bool, is_simulated: bool) -> Verdict:
     """result: with its table and findings. is_edited: any text differs. is_simulated: the simulation of some pool differs."""
+    unchanged = _judge_configuration(result)
+    risky = next((part for part in result.unsimulated if part.risk), None)
+    if risky and not any(finding.change == "worse" for finding in result.findings):  # a pool with fewer requests even looks better
+        return Verdict(Phrase(_RISKS[risky.risk]), risky.text, Severity.WARNING, unchanged.focus)
     if result.findings:
         return _judge_changes(result)
-    unchanged = _judge_configuration(result)
     caveat = result.unsimulated[0].text if result.unsimulated else ""
     if is_simulated:
         severity = Severity.UNDECIDED if caveat else Severity.OK
         detail = caveat or Phrase(N_("No difference is larger than the noise."))
         return Verdict(Phrase(N_("your edit makes no test clearly better or worse")), detail, severity, unchanged.focus)
     if caveat:
-        return Verdict(Phrase(N_("your edit changes nothing that is simulated")), caveat, Severity.UNDECIDED, unchanged.focus)
+        return Verdict(Phrase(N_("the effect of your edit is not simulated")), caveat, Severity.UNDECIDED, unchanged.focus)
     if is_edited:
         claim = Phrase(N_("your edit changes only comments and formatting"))
         return Verdict(claim, sentence(unchanged.claim), Severity.OK, unchanged.focus)
@@ -55,7 +62,7 @@ def _judge_changes(result: EditResult) -> Verdict:
         severity = Severity.WARNING if better and first.test != NO_FAULT else Severity.FAILURE
     shown = next((finding for finding in result.findings if not finding.is_check), None)
     focus = (shown.pool, shown.test) if shown else _judge_configuration(result).focus
-    caveat = result.unsimulated[0].text if result.unsimulated and not worse else ""
+    caveat = next((part.text for part in result.unsimulated if part.risk or not worse), "")
     return Verdict(claim, joined(_summarise(first), caveat), severity, focus)
 
 

@@ -1,11 +1,12 @@
 """Assembles the result of a comparison from the cells that have been computed so far."""
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from simulator.engine.words import N_
 from simulator.reports.headline import headline
 from simulator.reports.model import Severity
-from simulator.reports.sentences import capitalised, joined
+from simulator.reports.sentences import capitalised, joined, shortlist
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.edit.comparison import Comparison
@@ -49,9 +50,10 @@ def _add_verdict(comparison: Comparison, result: EditResult) -> EditResult:
     verdict = decide_verdict(result, is_edited, is_simulated)
     pools = [describe_conditions(pool) for pool in base.pools.values()]
     general = list(dict.fromkeys(text for pool in pools for text in pool.general))
-    assumptions = [*general, *(text for pool in pools for text in pool.assumptions)]
+    named = list(zip((pool.planned.name for pool in base.pools.values()), pools, strict=True))
+    assumptions = [*general, *_name_pools({name: pool.assumptions for name, pool in named})]
     moves = describe_moves(edited)
-    warnings = [text for pool in pools for text in pool.warnings]
+    warnings = _name_pools({name: pool.warnings for name, pool in named})
     is_regression = any(finding.change == "worse" for finding in result.findings)
     is_doubtful = verdict.severity is Severity.OK and any(pool.misses_log for pool in pools)
     return replace(
@@ -64,3 +66,15 @@ def _add_verdict(comparison: Comparison, result: EditResult) -> EditResult:
         warnings=tuple(dict.fromkeys([*moves, *list_untested(comparison), *warnings])),
         focus=verdict.focus,
     )
+
+
+def _name_pools(texts: Mapping[str, Sequence[str]]) -> list[str]:
+    """texts: by pool. One that holds for only some pools names them."""
+    pools: dict[str, dict[str, None]] = {}
+    for name, own in texts.items():
+        for text in own:
+            pools.setdefault(text, {})[name] = None
+    template = N_("{lanes}: {warning}")
+    return [
+        text if len(names) == len(texts) else Phrase(template, lanes=shortlist(list(names)), warning=text) for text, names in pools.items()
+    ]

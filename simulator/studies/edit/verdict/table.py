@@ -27,6 +27,9 @@ from simulator.studies.stress.verdict.measures import choose_state, describe_slo
 from simulator.studies.stress.verdict.model import StressTest, Value
 from simulator.studies.study import TaskResult
 
+_TRAFFIC = N_("Traffic: {source}, {rate} requests/s")
+_POOL_TRAFFIC = N_("Traffic: {source}, {rate} requests/s to this pool")
+
 Changes = Mapping[tuple[str, str], Change]
 """By the keys of the pool and the test."""
 
@@ -82,7 +85,7 @@ def _build_row(
         write_name(pool.edited.setup.upstream),
         Phrase(N_("{servers} · {rate}/s"), servers=servers, rate=rate),
         describe_slo(pool.planned.objective, pool.details["has_default_slo"]),
-        Phrase(N_("Traffic: {source}, {rate} requests/s"), source=source, rate=rate),
+        Phrase(_POOL_TRAFFIC if comparison.baseline.pools[1:] else _TRAFFIC, source=source, rate=rate),
         tuple(cells.get(test.key, EditCell("none")) for test in columns),
     )
 

@@ -16,23 +16,26 @@ _LINES = N_("Not simulated, or without effect on the simulation: {lines}.")
 _REMOVED = N_("No route leads to {pool} any more. Where its requests go now is not simulated.")
 _ADDED = N_("The new pool {pool} is not tested, because the base has no requests for it.")
 _STRAYED = N_("Requests to {routes} no longer go to {pool}. That is not simulated: they still count for it.")
+_INVALID = ("unreadable", "unknown")
 _REFUSED = N_("{name} is not tested. {cause}")
 
 
 def list_unsimulated(comparison: Comparison) -> Iterator[Unsimulated]:
-    """Pools and routes first. The lines are complete only when the comparison is done."""
+    """Those with a risk first. The lines are complete only when the comparison is done."""
     base, edited = comparison.base, comparison.edited
     for key, pool in base.pools.items():
         if key in edited.pools and (strayed := edited.pools[key].edited.strayed):
-            yield Unsimulated(Phrase(_STRAYED, routes=shortlist(strayed), pool=pool.planned.name))
+            yield Unsimulated(Phrase(_STRAYED, routes=shortlist(strayed), pool=pool.planned.name), risk="unrouted")
         elif key not in edited.pools and key not in edited.emptied:
-            yield Unsimulated(Phrase(_REMOVED, pool=pool.planned.name))
+            yield Unsimulated(Phrase(_REMOVED, pool=pool.planned.name), risk="unrouted")
+    added = [found for key, pool in edited.pools.items() for found in _list_new_findings(base.pools[key], pool)]
+    invalid = [found for found in added if found.reason in _INVALID]
+    yield from (Unsimulated(text, risk="invalid") for text in dict.fromkeys(warnings_in(invalid)))
     for name in edited.added:
         yield Unsimulated(Phrase(_ADDED, pool=name))
     if places := list_places(sorted(comparison.suspects.unsimulated)):
         yield Unsimulated(Phrase(_LINES, lines=name_places(places, len(edited.version.texts) > 1)), places)
-    added = [found for key, pool in edited.pools.items() for found in _list_new_findings(base.pools[key], pool)]
-    yield from map(Unsimulated, dict.fromkeys(warnings_in(added)))
+    yield from map(Unsimulated, dict.fromkeys(warnings_in([found for found in added if found not in invalid])))
 
 
 def list_untested(comparison: Comparison) -> list[str]:

@@ -1,4 +1,4 @@
-// What stands below the verdict. Harm and unsimulated lines are always shown; the rest is folded.
+// What stands below the verdict. The worst harm and unsimulated lines are shown; the rest is folded.
 
 import { html, useState } from "../../lib/html.js";
 import { icon } from "../../lib/icons.js";
@@ -7,12 +7,15 @@ import { Basis } from "../../stress/table.js";
 import { keepUnits } from "../../stress/text.js";
 
 const MAX_LINKS = 6;
+/** One bad timeout makes every test worse. The table shows that, and the rest is folded. */
+const MAX_WORSE = 2;
 
 /** The verdict's detail has the first finding, and may have the first unsimulated part. */
 export function Findings({ result, onSelect, onShowLine }) {
   const worse = result.findings.slice(1).filter(({ change }) => change === "worse");
+  const shown = worse.slice(0, MAX_WORSE);
   return html`
-    ${worse.length > 0 && html`<${FindingList} findings=${worse} ...${{ onSelect, onShowLine }} />`}
+    ${shown.length > 0 && html`<${FindingList} findings=${shown} ...${{ onSelect, onShowLine }} />`}
     ${result.unsimulated.map(({ text, lines }) => {
       const isSaid = result.detail.includes(text);
       if (isSaid && lines.length === 0) return null;
@@ -67,7 +70,13 @@ export function LineLinks({ lines = [], onShowLine }) {
 function listFolds(result, handlers) {
   const { findings, warnings, assumptions } = result;
   const better = findings.filter(({ change }) => change === "better");
+  const worse = findings.filter(({ change }) => change === "worse").slice(1 + MAX_WORSE);
   return [
+    worse.length > 0 && {
+      key: "worse",
+      title: t("More regressions: {count}", { count: worse.length }),
+      content: html`<${FindingList} findings=${worse} ...${handlers} />`,
+    },
     better.length > 0 && {
       key: "better",
       title: t("Improvements"),

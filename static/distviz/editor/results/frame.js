@@ -40,9 +40,12 @@ export function listDots({ lanes }, load) {
     ...lanes.map(({ rows }) => sum(rows.flatMap((row) => row?.attempts ?? []))),
   );
   const unit = Math.max(1, busiest / lanes[0].timely.length / DOTS_PER_STEP / load);
-  return lanes.map(({ rows }) =>
-    rows.flatMap((row, index) => (row ? listRowDots(row, index, unit, index / rows.length) : [])),
-  );
+  return lanes.map((lane) => {
+    const delayed = listDelayedShares(lane);
+    const listRow = (row, index) =>
+      listRowDots(row, index, unit, index / lane.rows.length, delayed);
+    return lane.rows.flatMap((row, index) => (row ? listRow(row, index) : []));
+  });
 }
 
 /** The dots that are on their way, each with its `progress` from 0 to 1. */
@@ -52,14 +55,28 @@ export function placeDots(dots, position) {
     .map((dot) => ({ ...dot, progress: (position - dot.start) / TRAVEL_STEPS }));
 }
 
+/**
+ * For each step, the share of the healthy servers' attempts that were late or timed out. No server
+ * counts those, so they are the harm that neither failures nor faulty servers explain.
+ */
+function listDelayedShares({ harmed, rows }) {
+  const present = rows.filter(Boolean);
+  return harmed.map((count, step) => {
+    const healthy = present.filter(({ faults }) => !faults[step]);
+    const explained = present.map((row) => (row.faults[step] ? row.attempts : row.failed)[step]);
+    return divide(count - sum(explained), sum(healthy.map(({ attempts }) => attempts[step]))) ?? 0;
+  });
+}
+
 /** phase: keeps the dots of equally busy servers from leaving together. */
-function listRowDots(row, index, unit, phase) {
+function listRowDots(row, index, unit, phase, delayed) {
   const dots = [];
   let sent = 0;
   row.attempts.forEach((attempts, step) => {
     while ((dots.length + phase) * unit < sent + attempts) {
       const start = step + ((dots.length + phase) * unit - sent) / attempts;
-      const outcome = chooseOutcome(row, step, ((dots.length + 0.5) * GOLDEN_RATIO) % 1);
+      const quantile = ((dots.length + 0.5) * GOLDEN_RATIO) % 1;
+      const outcome = chooseOutcome(row, step, quantile, delayed[step]);
       dots.push({ row: index, start, outcome });
     }
     sent += attempts;
@@ -67,11 +84,14 @@ function listRowDots(row, index, unit, phase) {
   return dots;
 }
 
-/** "unknown": a faulty server has not answered, so the request is waiting or was retried. */
-function chooseOutcome({ attempts, succeeded, failed, faults }, step, quantile) {
+/** "unknown": no answer came in time, so the request is waiting, timed out or was retried. */
+function chooseOutcome({ attempts, succeeded, failed, faults }, step, quantile, delayed) {
   const rank = quantile * attempts[step];
   if (rank < failed[step]) return "failed";
-  return faults[step] && rank >= failed[step] + succeeded[step] ? "unknown" : "ok";
+  const isUnanswered = faults[step]
+    ? rank >= failed[step] + succeeded[step]
+    : quantile > 1 - delayed;
+  return isUnanswered ? "unknown" : "ok";
 }
 
 function sum(values) {

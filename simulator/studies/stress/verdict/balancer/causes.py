@@ -179,6 +179,8 @@ def _explain_load(grid: Grid, cell: Judged, test: PlannedTest, is_unsolved: bool
             DEPLOY: N_("the deploy stays within the SLO"),
         }
         return Cause(Phrase(titles.get(test["key"], N_("it stays within the SLO"))), joined(trigger, queue), _choose_series(cell))
+    if _times_out_early(grid, cell):
+        return Cause(Phrase(N_("a timeout cuts off requests that are not yet late")), trigger, "failed")
     if not _is_mostly_late(cell):
         title = N_("requests fail as servers restart") if test["key"] == DEPLOY else N_("requests fail: {outcome}")
         return Cause(Phrase(title, outcome=_name_outcome(cell)), trigger, "failed")
@@ -206,6 +208,13 @@ def _locate_lateness(grid: Grid, cell: Judged) -> Phrase:
     return Phrase(
         N_("requests queue at busy servers") if max(cell.result["series"]["queued"]) >= 1 else N_("requests are late without queueing")
     )
+
+
+def _times_out_early(grid: Grid, cell: Judged) -> bool:
+    """Whether most of the harm is from timeouts, and a per-attempt timeout is below the late limit while no queue explains that."""
+    is_short = any((route.retries.try_timeout_ms or inf) < grid.details["late_ms"] for route in grid.config.list_routes())
+    has_queue = max(cell.result["series"]["queued"]) >= 1
+    return is_short and not has_queue and 2 * cell.result["failures"].get("timeout", 0) > sum(cell.result["harmed"])
 
 
 def _is_mostly_late(cell: Judged) -> bool:
