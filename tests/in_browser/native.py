@@ -34,3 +34,10 @@ class Worker:
         while self.connection.step():
             pass
         return self.replies[-1][0]["run"], {head["number"]: content for head, content in self.replies if head["is"] == "segment"}
+
+
+def finish(worker, test):
+    while test["state"] == "running":
+        test = worker.ask("POST", f"stress-tests/{test['id']}/advance/")
+    assert (test["state"], test["error"]) == ("done", None)
+    return test

@@ -6,8 +6,7 @@ import pytest
 
 from simulator.browser_engine.links import decoded
 from simulator.scenarios.mistake import Mistake
-from tests.in_browser.native import Worker
-from tests.in_browser.test_stress_routes import finish
+from tests.in_browser.native import Worker, finish
 from tests.studies.edit.comparing import SHOP, write_log
 from tests.studies.edit.leaving import HASHED, IMPATIENT, SPLIT, Editor
 

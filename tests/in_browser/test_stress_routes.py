@@ -8,7 +8,7 @@ import distviz
 from simulator.browser_engine.links import decoded
 from simulator.browser_engine.studies import computation
 from simulator.studies.stress.balancer.pool import PRODUCT_NAMES, describe_pool
-from tests.in_browser.native import Worker
+from tests.in_browser.native import Worker, finish
 from tests.studies.pool_files import NGINX
 
 pytestmark = pytest.mark.slow
@@ -19,13 +19,6 @@ RELEASED_ID = (
     "load_balancer.eNolykEKgCAQQNG7zDopiVp4G9MphmwERwyK7t5Ey8_7N6y5HL6Cg0hSG10mEe-9hQ6QN2JUsYOWBGRfKGtnRiMpn0awNCyKi5dvDHEa4_zviBGcfV4ZAB66"
     ".eyJzZWVkcyI6MiwidGVzdHMiOlt7ImtleSI6ImNyYXNoIn1dfQ"
 )
-
-
-def finish(worker, test):
-    while test["state"] == "running":
-        test = worker.ask("POST", f"stress-tests/{test['id']}/advance/")
-    assert (test["state"], test["error"]) == ("done", None)
-    return test
 
 
 def start(worker, **body):

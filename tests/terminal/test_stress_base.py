@@ -17,10 +17,9 @@ from simulator.python_api import edit_runner
 from simulator.terminal.command import CommandError
 from simulator.terminal.edit_command import REFUSED
 from simulator.terminal.management.commands.stress import Command
-from tests.importers.proxies.nginx_folder import MAIN, SITES
-from tests.importers.proxies.test_edit_versions import write_files
+from tests.importers.proxies.nginx_folder import MAIN, SITES, write_files
 from tests.studies.edit.comparing import SHOP, write_log
-from tests.studies.edit.test_exports import read_results
+from tests.studies.edit.sarif_files import read_results
 from tests.terminal.processes import ROOT
 
 HARMFUL = SHOP.replace("10s;", "100ms;")

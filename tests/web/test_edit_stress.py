@@ -10,10 +10,9 @@ from django.apps import apps
 
 import distviz
 from simulator.runs import access
-from tests.importers.proxies.nginx_folder import MAIN, SITES
-from tests.importers.proxies.test_edit_versions import write_files
+from tests.importers.proxies.nginx_folder import MAIN, SITES, write_files
 from tests.studies.edit.comparing import QUICK, SHOP, write_log
-from tests.studies.edit.test_exports import read_results
+from tests.studies.edit.sarif_files import read_results
 from tests.web.proxy_uploads import file
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]

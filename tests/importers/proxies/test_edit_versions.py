@@ -10,7 +10,7 @@ from simulator.inputs.simulation_inputs import read_proxy_setup
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.opening import Source, read_versions
 from tests.importers.proxies.go_samples import CADDY, TRAEFIK
-from tests.importers.proxies.nginx_folder import MAIN, SITE, SITES, UPSTREAM
+from tests.importers.proxies.nginx_folder import MAIN, SITE, SITES, UPSTREAM, write_files
 from tests.importers.proxies.uploading import upload_flat, upload_zip
 
 SAMPLES = Path(__file__).parent / "samples"
@@ -41,16 +41,6 @@ LAYOUTS = {
     "caddy imports": {"Caddyfile": "import ROOT/sites/*\n", "sites/shop": CADDY_SITE},
     "traefik": {"dynamic/shop.yml": TRAEFIK},
 }
-
-
-def write_files(folder, files):
-    for name, content in files.items():
-        (path := folder / name).parent.mkdir(parents=True, exist_ok=True)
-        if isinstance(content, Path):
-            path.symlink_to(content)
-        else:
-            path.write_text(content.replace("ROOT", str(folder)))
-    return folder
 
 
 def describe(setup):

@@ -1,12 +1,9 @@
 """The comment, SARIF and the terminal's report of an edit."""
 
-import gzip
 import json
 import re
 from dataclasses import replace
-from functools import cache
 from io import StringIO
-from pathlib import Path
 
 import jsonschema
 import pytest
@@ -18,6 +15,7 @@ from simulator.studies.edit.model import Place, Unsimulated
 from simulator.terminal.edit_report import MAX_LINES, fit_report
 from simulator.terminal.screen import Screen
 from tests.studies.edit.comparing import SHOP, compare
+from tests.studies.edit.sarif_files import read_results
 
 SECRET = "s3cr3tT0ken"
 EDITED = SHOP.replace("10s;", f'100ms;\n        proxy_set_header Authorization "Bearer {SECRET}";')
@@ -29,18 +27,6 @@ LINKS = "@team #12 GH-3 www.example.com https://example.com :smile: me@example.c
 @pytest.fixture(scope="module")
 def result():
     return compare(SHOP, EDITED, tests=["none", "crash"])
-
-
-@cache
-def load_validator():
-    return jsonschema.Draft7Validator(json.loads(gzip.decompress((Path(__file__).parent / "sarif/sarif-2.1.0.json.gz").read_bytes())))
-
-
-def read_results(text):
-    """Of a valid SARIF file, each as its rule, level, URI and line."""
-    load_validator().validate(sarif := json.loads(text))
-    places = [(found, found["locations"][0]["physicalLocation"]) for found in sarif["runs"][0]["results"]]
-    return [(found["ruleId"], found["level"], place["artifactLocation"]["uri"], place["region"]["startLine"]) for found, place in places]
 
 
 def enlarge(result):
