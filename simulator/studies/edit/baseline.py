@@ -19,7 +19,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import format_key, list_pools, read_pool
 from simulator.scenarios.recordings.columns import Column
-from simulator.scenarios.traffic_facts import state_traffic
+from simulator.scenarios.traffic_facts import find_guesses, state_traffic
 from simulator.studies.edit.request import EditRequest
 from simulator.studies.fix.balancer.checks import ORDINARY
 from simulator.studies.fix.balancer.plan import Details as CheckDetails
@@ -55,6 +55,11 @@ class PlannedPool:
         self.details: Details = plan["details"]
         self.runs, self.requests = plan["runs"], plan["requests"]
         self.objective = Objective.model_validate(self.details["objective"])
+
+    @property
+    def is_stated(self) -> bool:
+        """Whether the user has given all numbers of its traffic, in place of a log."""
+        return not self.inputs and not find_guesses(self.document)
 
     @cached_property
     def pilot(self) -> Setup:

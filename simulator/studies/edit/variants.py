@@ -6,11 +6,12 @@ from collections.abc import Mapping, Sequence
 from functools import cached_property
 from hashlib import sha256
 
+from simulator.engine.words import N_
 from simulator.importers.proxies.edits.moves import Move
 from simulator.importers.proxies.edits.pairing import pair_pools
 from simulator.importers.proxies.edits.versions import Version
 from simulator.importers.proxies.setup import ProxySetup
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.edit.baseline import Baseline, PlannedPool
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.plan import Details, check_servers_known
@@ -18,6 +19,10 @@ from simulator.studies.stress.balancer.routes import PlannedRoute
 from simulator.studies.stress.balancer.rows import list_rows
 from simulator.studies.stress.request import StressRequest
 from simulator.systems.load_balancer.config import Config
+
+_ORPHANED = N_(
+    "No route leads to {pool} any more, so its requests would fail. Check the name in its route, or remove the pool if it is retired."
+)
 
 Moves = Sequence[tuple[PlannedPool, Move]]
 """Each with the pool that it leaves."""
@@ -100,6 +105,7 @@ class Variant:
                 raise
             self.moves = []
             self._build_pools(planned)
+        _check_routed([pool for pool in baseline.pools if pool.key not in self.emptied], self.setup)
         self.added = [setup.upstream for index, setup in enumerate(setups) if index not in pairs.values()]
 
     @cached_property
@@ -123,6 +129,16 @@ class Variant:
         self.emptied = {pool.key for pool, count in moved.items() if pool.base.log and count == pool.base.log.rows}
         used = {pool: setup for pool, setup in setups.items() if pool.key not in self.emptied or setup.upstream in targets}
         self.pools = {pool.key: PoolVariant(pool, setup, self.moves) for pool, setup in used.items()}
+
+
+def _check_routed(pools: Sequence[PlannedPool], edited: ProxySetup) -> None:
+    """The readers drop a route to a name that is not defined, so a typo in it shows as a pool that nothing leads to any more."""
+    routes, defined = edited.configuration.list_routes(), set(edited.configuration.names())
+    used, names = {route.pool for route in routes}, {route.name for route in routes}
+    for pool in pools:
+        own = pool.base.setup.list_routes() if pool.base.setup.upstream in defined - used else []
+        if own and names.isdisjoint(route.name for route in own):
+            raise Mistake("file", Phrase(_ORPHANED, pool=pool.name))
 
 
 def _list_moves(baseline: Baseline, edited: ProxySetup, setups: Mapping[PlannedPool, ProxySetup]) -> Moves:

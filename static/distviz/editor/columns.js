@@ -112,10 +112,11 @@ function describeState(result, error) {
   if (error) return ["stopped", "!", t("error")];
   if (!result?.headline || result.is_regression === null) return ["stopped", "…", t("running")];
   if (result.is_regression) return ["failed", "▲", t("worse")];
+  if (result.severity === "undecided" || result.unsimulated.some(({ risk }) => risk))
+    return ["unknown", "?", t("undecided")];
   if (result.findings.length > 0) return ["ok", "▼", t("better")];
-  if (result.severity === "ok") return ["ok", "✓", t("OK")];
-  if (result.severity === "undecided") return ["unknown", "?", t("undecided")];
-  return ["unknown", "!", t("SLO missed")];
+  const fails = ({ cells }) => cells.some(({ state }) => state === "near" || state === "fail");
+  return result.rows.some(fails) ? ["unknown", "!", t("SLO missed")] : ["ok", "✓", t("OK")];
 }
 
 /**

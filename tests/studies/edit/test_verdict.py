@@ -4,6 +4,7 @@ import pytest
 
 from simulator.judges.objective import Objective
 from simulator.reports.model import Severity
+from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.cells import compute_cell
 from simulator.studies.edit.changes import find_change
 from simulator.studies.edit.comparison import Comparison
@@ -145,17 +146,29 @@ def test_a_preview_is_marked_and_has_no_verdict():
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "risk"),
+    ("base", "old", "new"),
     [
-        ("default_backend shop", "default_backend shpo", "unrouted"),
-        ("default_backend shop", "", "unrouted"),
-        ("roundrobin", "leastcon", "invalid"),
+        (pool_files.HAPROXY, "default_backend shop", "default_backend shpo"),
+        (pool_files.HAPROXY.replace("use_backend", "# use_backend"), "default_backend shop", ""),
+        (pool_files.TRAEFIK, "service: shop", "service: shpo"),
+        (SHOP, "proxy_pass http://shop;", "return 503;"),
     ],
+    ids=["haproxy", "only route", "traefik", "nginx"],
 )
-@pytest.mark.parametrize("base", [pool_files.HAPROXY, pool_files.HAPROXY.replace("use_backend", "# use_backend")], ids=["two", "one"])
-def test_an_edit_that_may_take_the_site_down_is_no_plain_unknown(base, old, new, risk):
-    result = compare(base, base.replace(old, new), tests=["none"])
-    assert (result.severity, result.unsimulated[0].risk) == (Severity.WARNING, risk)
+def test_a_pool_that_no_route_leads_to_any_more_is_refused(base, old, new):
+    with pytest.raises(Mistake, match="shop"):
+        compare(base, base.replace(old, new), tests=["none"])
+
+
+def test_a_pool_that_is_retired_with_its_route_is_no_error():
+    edited = pool_files.HAPROXY.partition("backend api\n    balance")[0].replace("use_backend", "# use_backend")
+    result = compare(pool_files.HAPROXY, edited, tests=["none"])
+    assert (result.severity, result.is_regression, result.unsimulated[0].risk) == (Severity.WARNING, False, "unrouted")
+
+
+def test_a_value_that_cannot_be_read_decides_the_headline():
+    result = compare(pool_files.HAPROXY, pool_files.HAPROXY.replace("roundrobin", "leastcon"), tests=["none"])
+    assert (result.severity, result.unsimulated[0].risk) == (Severity.WARNING, "invalid")
 
 
 def test_a_short_timeout_is_not_taken_for_lateness():

@@ -18,6 +18,7 @@ from simulator.studies.stress.verdict.model import Input
 
 _GUESS = N_("{value} (a guess)")
 _MOVED = N_("Requests to {routes} move from {old} to {new}, and are assumed to need the same work there.")
+_STATED = N_("Poisson arrivals and exponential service times")
 _NOT_REPRODUCED = N_("a replay that does not reproduce the log")
 
 
@@ -61,10 +62,11 @@ def _build_conditions(base: PoolVariant) -> Conditions:
     certain, log = base.details.copy(), base.planned.pilot["log"]
     certain.pop("guesses", None)
     grid = replace(build_grid(base), details=certain)
+    is_stated = base.planned.is_stated
     misses_log = bool(log and log["withheld"])
     return Conditions(
-        [*conditions.list_general(grid), *[Phrase(_NOT_REPRODUCED)] * misses_log],
-        [*(item.text for item in describe_inputs(base.details)), *conditions.list_setup_assumptions(grid)],
+        [*([] if is_stated else conditions.list_general(grid)), *[Phrase(_NOT_REPRODUCED)] * misses_log],
+        [*[Phrase(_STATED)] * is_stated, *(item.text for item in describe_inputs(base.details)), *conditions.list_setup_assumptions(grid)],
         [*conditions.list_setup_warnings(grid), *conditions.list_input_warnings(grid)],
         misses_log,
     )

@@ -60,7 +60,7 @@ def _describe_change(comparison: Comparison, pair: Pair, change: Change, columns
         planned = comparison.base.pools[pair.pool].planned
         route = name_routes(planned.document, planned.details["routes"])[share.route].title
         text = Phrase(_ROUTE_SHARES[share.kind], before=before.text, after=after.text, route=route)
-    title = Phrase(N_("{test} in {pool}"), test=name, pool=row.title)
+    title = Phrase(N_("{test} in {pool} (a check)") if pair.edited.is_check else N_("{test} in {pool}"), test=name, pool=row.title)
     lines, evidence = _blame_lines(comparison, pair, change)
     return EditFinding(pair.pool, key, pair.edited.is_check, change.direction, title, text, cause, before, after, lines, evidence)
 

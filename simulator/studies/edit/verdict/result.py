@@ -58,7 +58,7 @@ def _add_verdict(comparison: Comparison, result: EditResult) -> EditResult:
     is_doubtful = verdict.severity is Severity.OK and any(pool.misses_log for pool in pools)
     return replace(
         result,
-        headline=headline(general, [verdict.claim]),
+        headline=headline(general if is_simulated or not is_edited else [], [verdict.claim]),
         detail=joined(verdict.detail, *moves[:1]),
         severity=Severity.UNDECIDED if is_doubtful else verdict.severity,
         is_regression=is_regression or (None if comparison.stage == "checks" else False),

@@ -79,7 +79,7 @@ def _build_row(
     cells = {pair.test["key"]: _describe_cell(comparison, pair, grid, index, changes) for index, pair in enumerate(pairs)}
     rate = number(significant(pool.traffic_factor * pool.planned.pilot["rate_per_s"], 2))
     servers = counted(sum(group.count for group in pool.config.servers if not group.disabled), SERVERS)
-    source = comparison.baseline.log_name if pool.planned.inputs else Phrase(N_("example"))
+    source = comparison.baseline.log_name if pool.planned.inputs else Phrase(N_("as stated") if pool.planned.is_stated else N_("example"))
     return EditRow(
         pool.planned.key,
         write_name(pool.edited.setup.upstream),

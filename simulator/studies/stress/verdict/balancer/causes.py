@@ -179,8 +179,10 @@ def _explain_load(grid: Grid, cell: Judged, test: PlannedTest, is_unsolved: bool
             DEPLOY: N_("the deploy stays within the SLO"),
         }
         return Cause(Phrase(titles.get(test["key"], N_("it stays within the SLO"))), joined(trigger, queue), _choose_series(cell))
-    if _times_out_early(grid, cell):
+    if _times_out_early(grid, cell, ["timeout"]):
         return Cause(Phrase(N_("a timeout cuts off requests that are not yet late")), trigger, "failed")
+    if test["key"] == NO_FAULT and _times_out_early(grid, cell, ["timeout", "no_server"]):
+        return Cause(Phrase(N_("a short timeout gets healthy servers ejected")), trigger, "failed")
     if not _is_mostly_late(cell):
         title = N_("requests fail as servers restart") if test["key"] == DEPLOY else N_("requests fail: {outcome}")
         return Cause(Phrase(title, outcome=_name_outcome(cell)), trigger, "failed")
@@ -210,11 +212,13 @@ def _locate_lateness(grid: Grid, cell: Judged) -> Phrase:
     )
 
 
-def _times_out_early(grid: Grid, cell: Judged) -> bool:
-    """Whether most of the harm is from timeouts, and a per-attempt timeout is below the late limit while no queue explains that."""
+def _times_out_early(grid: Grid, cell: Judged, outcomes: list[str]) -> bool:
+    """Whether most of the harm has these outcomes, and a per-attempt timeout below the late limit expires without queueing."""
     is_short = any((route.retries.try_timeout_ms or inf) < grid.details["late_ms"] for route in grid.config.list_routes())
     has_queue = max(cell.result["series"]["queued"]) >= 1
-    return is_short and not has_queue and 2 * cell.result["failures"].get("timeout", 0) > sum(cell.result["harmed"])
+    failures = cell.result["failures"]
+    is_most = 2 * sum(failures.get(outcome, 0) for outcome in outcomes) > sum(cell.result["harmed"])
+    return is_short and is_most and "timeout" in failures and not has_queue
 
 
 def _is_mostly_late(cell: Judged) -> bool:
