@@ -23,6 +23,10 @@ _NOT_WRITTEN = N_("A fix was found, but it is not applied.")
 _HARMFUL = N_("With the new text, a test or check got worse.")
 _UNCHANGED = N_("The new text gave the same results as yours.")
 _BY_HAND = N_("Servers are not added to the text, because their addresses are not known.")
+_UNDECIDED = N_(
+    "The table shows an undecided test with the guessed traffic; with other guesses its verdict changes. Add a log, or state the traffic."
+)
+_MORE_OPTIONS = N_("“Compare strategies” leads to a search with more options, such as further servers or a newer version.")
 _CHANGED = (N_("The fix changes one of {all} pools."), N_("The fix changes {count} of {all} pools."))
 _NONE_CHANGED = N_("None of the {all} pools was changed.")
 _NEW_POOL = N_("The new pool {pool} is not tested, because the base has no requests for it.")
@@ -70,8 +74,9 @@ def _apply(
     name = current.pools[pool].planned.name
     fixes = {fix.key: fix for fix in result.fixes}
     by_hand = [Phrase(_BY_HAND)] if SERVERS in fixes else []
-    if SETTINGS not in fixes:
-        return earlier, _Report(name, False, result.headline, [*by_hand, result.caveat])
+    undecided = [Phrase(_UNDECIDED)] if result.missing_fact else []
+    if SETTINGS not in fixes:  # the search's own caveat names options that the editor does not have
+        return earlier, _Report(name, False, result.headline, [*by_hand, *undecided, "" if result.passed else Phrase(_MORE_OPTIONS)])
     try:
         version, notes = write_options(earlier, pool, fixes[SETTINGS].config)
         patched = Variant(baseline, version)
@@ -81,7 +86,7 @@ def _apply(
         return earlier, _Report(name, False, Phrase(_NOT_WRITTEN), [Phrase(_UNCHANGED)])
     if not (yield from is_harmless(session, current, patched)):
         return earlier, _Report(name, False, Phrase(_NOT_WRITTEN), [Phrase(_HARMFUL)])
-    return patched, _Report(name, True, result.headline, [*by_hand, *_list_caveats(fixes[SETTINGS]), *notes])
+    return patched, _Report(name, True, result.headline, [*by_hand, *undecided, *_list_caveats(fixes[SETTINGS]), *notes])
 
 
 def _list_caveats(fix: Fix) -> list[str]:
