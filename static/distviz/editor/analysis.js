@@ -5,7 +5,8 @@ import { base64 } from "../lib/packed_json.js";
 import { t } from "../lib/text.js";
 import { isGzipped } from "./intake.js";
 
-const EDIT_DELAY_MS = 60;
+/** Changes that follow each other more closely, as from a held key, wait for a pause. */
+const BURST_MS = 60;
 /** Half-typed words are syntax errors, so an error waits for a pause. */
 const ERROR_DELAY_MS = 700;
 const INVALID_INPUT = [400, 422];
@@ -128,13 +129,14 @@ export class Analysis {
   }
 
   #scheduleEdit() {
+    const delay_ms = performance.now() - this.#changed_ms < BURST_MS ? BURST_MS : 0;
     this.#changed_ms = this.#draft.lastStep.peek() ? -Infinity : performance.now();
     this.#cancel("edit");
     this.cancelFix();
     this.#editTimer = setTimeout(() => {
       if (this.#phase === "open") this.#edit();
       else if (this.#phase === "closed" && !this.#replaceUnreadBase()) this.#open();
-    }, EDIT_DELAY_MS);
+    }, delay_ms);
   }
 
   async #open() {
