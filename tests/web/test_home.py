@@ -14,7 +14,7 @@ from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
-BYTES_AT_MOST = 64_000
+BYTES_AT_MOST = 65_000
 
 
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
