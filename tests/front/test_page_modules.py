@@ -66,6 +66,7 @@ SHOWN = {
     "site/challenge_pages.js": {"course", "lib", "site"},
     "site/choice_page.js": {"home", "lib", "site"},
     "site/draw_page.js": SITE_STAGE,
+    "site/editor_page.js": {"controls", "editor", "engine", "lib", "marks", "player", "setup", "site", "stress", "trace", "vendor"},
     "site/form_page.js": {"lib", "site", "vendor"},
     "site/home_page.js": {"editor", "home", "lib", "marks", "player", "sharing", "site", "stress", "trace", "vendor"},
     "site/recorded_page.js": SITE_STAGE,

@@ -25,7 +25,9 @@ from simulator.studies.fix.balancer.checks import ORDINARY
 from simulator.studies.fix.balancer.plan import Details as CheckDetails
 from simulator.studies.fix.balancer.runs import build_setup
 from simulator.studies.stress.balancer.cells import Runner
+from simulator.studies.stress.balancer.faults import list_suite
 from simulator.studies.stress.balancer.log_gaps import find_log_gap
+from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.balancer.pilots import Setup, run_setup
 from simulator.studies.stress.balancer.plan import Details, plan_strategies
 from simulator.studies.stress.pools.plan import narrow_tests
@@ -103,7 +105,7 @@ class Baseline:
             _check_log(document, inputs, setup.product)
             base = BasePool(setup, document, next(iter(inputs.values()), None), partial(self._hash_keys, setup.upstream))
             try:
-                own = narrow_tests(document, request) if setups[1:] else request
+                own = narrow_tests(request, list_suite(document, get_balancer(document))) if setups[1:] else request
                 self.pools.append(PlannedPool(format_key(index), base, inputs, own, self._beat))
             except Mistake as error:
                 self.refused[setup.upstream] = error

@@ -12,6 +12,7 @@ from simulator.scenarios.pool_documents import hash_behaviour, list_pools, read_
 from simulator.studies.stress.balancer.faults import list_suite
 from simulator.studies.stress.balancer.options import get_balancer
 from simulator.studies.stress.request import Conditions
+from simulator.studies.stress.suite import SuiteTest
 from simulator.studies.study import Limits, Refusals, TooManyPools
 
 RequestT = TypeVar("RequestT", bound=Conditions)
@@ -57,9 +58,10 @@ def plan_pools(
         if member["like"] != index:
             continue
         scenario = read_pool(pool)
-        known |= {test.key for test in list_suite(scenario, get_balancer(scenario))}
+        suite = list_suite(scenario, get_balancer(scenario))
+        known |= {test.key for test in suite}
         try:
-            member["plan"] = plan_pool(scenario, narrow_tests(scenario, request))
+            member["plan"] = plan_pool(scenario, narrow_tests(request, suite))
         except Mistake as error:
             member["refusal"] = kept(error.sentence)
             errors.append(error)
@@ -78,11 +80,11 @@ def add_up(members: Sequence[Member], field: str) -> float:
     return sum(number for number in numbers if isinstance(number, int | float))
 
 
-def narrow_tests(pool: ScenarioDocument, request: RequestT) -> RequestT:
+def narrow_tests(request: RequestT, suite: Sequence[SuiteTest]) -> RequestT:
     """Without the tests that do not apply. A TCP pool, for example, has none with an HTTP status. Raises Mistake if none is left."""
     if request.tests is None:
         return request
-    keys = {test.key for test in list_suite(pool, get_balancer(pool)) if test.is_default}
+    keys = {test.key for test in suite if test.is_default}
     tests = [test for test in request.tests if test.actions or test.key in keys]
     if not tests:
         raise Mistake("tests", N_("None of the selected tests applies to it."))
