@@ -30,7 +30,7 @@ def film_edit(visit: Visit) -> bytes:
     film.shoot(2)
     page.keyboard.insert_text("\n        least_conn;")
     film.shoot(0.5)
-    page.locator(".edit-table [data-change=worse]").first.wait_for()
+    page.locator(".edit-table [data-change=worse]").first.click()
     apply.wait_for()
     page.locator(".cm-line", has_text="server 10.0.1.11").scroll_into_view_if_needed()
     fault.wait_for()
