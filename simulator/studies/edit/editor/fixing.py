@@ -9,7 +9,7 @@ from simulator.reports.model import as_json
 from simulator.reports.sentences import by_lanes, counted, joined, shortened
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.edit.baseline import Baseline
-from simulator.studies.edit.editor.searching import PoolSearch, Work
+from simulator.studies.edit.editor.searching import PoolSearch, Work, state_assumptions
 from simulator.studies.edit.editor.session import Body, Replies, Session
 from simulator.studies.edit.editor.verifying import is_harmless, list_changed_files, write_options
 from simulator.studies.edit.variants import Variant
@@ -90,7 +90,7 @@ def _apply(
 
 
 def _list_caveats(fix: Fix) -> list[str]:
-    return [fix.remaining, *fix.warnings, *fix.assumptions]
+    return [fix.remaining, *fix.warnings, state_assumptions(fix.assumptions)]
 
 
 def _summarise(reports: Sequence[_Report]) -> tuple[str, str]:

@@ -16,7 +16,7 @@ from simulator.reports.model import as_json
 from simulator.reports.sentences import joined, sentence
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.edit.comparison import Comparison, Pair
-from simulator.studies.edit.editor.searching import PoolSearch, Work
+from simulator.studies.edit.editor.searching import PoolSearch, Work, state_assumptions
 from simulator.studies.edit.editor.session import Body, Replies, Session
 from simulator.studies.edit.editor.verifying import is_harmless, list_changed_files, measure_gain, write_options
 from simulator.studies.edit.model import EditResult
@@ -159,7 +159,7 @@ class _Writer:
         patched = self._read(version)
         if patched is None or not (yield from search.holds_in_range(pair.test["key"], candidate)):
             return None
-        proposal = _Proposal(patched, (*texts.warnings, *notes, *texts.assumptions))
+        proposal = _Proposal(patched, (*texts.warnings, *notes, state_assumptions(texts.assumptions)))
         score = yield from self._verify(pair, proposal)
         return self._offer(pair, proposal, score) if score else None
 

@@ -1,10 +1,13 @@
 """The search for a fix in one pool of an edit, under the conditions of the base. Notes and "Find a fix" share its measurements."""
 
 import json
-from collections.abc import Callable, Generator, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from hashlib import sha256
 from typing import TypeVar, cast
 
+from simulator.engine.words import N_
+from simulator.reports.sentences import joined
+from simulator.scenarios.mistake import Phrase
 from simulator.studies.edit.editor.session import Session
 from simulator.studies.edit.variants import PoolVariant
 from simulator.studies.edit.verdict.table import build_grid
@@ -134,3 +137,8 @@ def _improve_goal(evidence: Evidence) -> Candidate:
     evidence.require("search", [ORIGINAL], evidence.tests)
     best = next(filter(None, improve(evidence, Menu(evidence.setup["menu"]), ORIGINAL, ROUNDS, [])), ORIGINAL)
     return prune(evidence, best)[0] if best[1:] else best
+
+
+def state_assumptions(assumptions: Sequence[str]) -> str:
+    """Those of a remedy. Without a label they would read as facts."""
+    return Phrase(N_("Assumptions: {assumptions}"), assumptions=joined(*assumptions)) if assumptions else ""
