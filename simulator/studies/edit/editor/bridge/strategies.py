@@ -9,7 +9,6 @@ from simulator.studies.edit.editor.bridge.scenarios import describe_upload, expo
 from simulator.studies.edit.editor.session import Body, Replies, Session
 from simulator.studies.edit.variants import PoolVariant, Variant
 from simulator.studies.stress.balancer.plan import plan_strategies
-from simulator.studies.stress.pools.plan import narrow_tests
 from simulator.studies.stress.request import StressRequest, read_request
 from simulator.studies.study import Limits
 
@@ -27,7 +26,7 @@ def prepare_strategies(session: Session, body: Body) -> Replies:
     setup = pool.edited.setup
     lanes = suggest_lanes(setup, setup.derive(pool.config.sources.population), pool.config)
     document = export_scenario(pool, pool.document.document() | {"compare": lanes}, bool(body.get("is_link")), is_edited)
-    request = _pin_conditions(pool, document, narrow_tests(document, baseline.request.as_stress()))
+    request = _pin_conditions(pool, document, pool.planned.request)
     yield {"document": document.document(), "request": request, "upload": describe_upload(document, baseline.request)}
 
 
