@@ -240,7 +240,7 @@ PREVIEW = {
 
 def test_a_log_is_looked_at_mapped_and_imported(shown):
     answers = {"/api/recordings/preview/": (200, PREVIEW), "/api/recordings/": (201, {"url": "/recordings/abc/"})}
-    page, asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[]), answers)
+    page, asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[], strategies={}), answers)
     page.get_by_label("Choose files").set_input_files({"name": "log.csv", "mimeType": "text/csv", "buffer": b"when,size\n1,44\n"})
     expect(page.get_by_text("All times are whole seconds.")).to_be_visible()
     page.get_by_text("1 row was rejected").click()
@@ -258,7 +258,7 @@ def test_a_log_is_looked_at_mapped_and_imported(shown):
 
 def test_a_refused_import_is_seen_on_a_phone(shown):
     answers = {"/api/recordings/preview/": (200, PREVIEW), "/api/recordings/": (429, {"error": "Too many requests.", "field": ""})}
-    page, _asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[]), answers)
+    page, _asked = shown("recordings", pages.data(upload_bytes_at_most=1_000_000, formats=[], strategies={}), answers)
     page.set_viewport_size({"width": 390, "height": 600})
     page.get_by_label("Choose files").set_input_files({"name": "log.csv", "mimeType": "text/csv", "buffer": b"when,size\n1,44\n"})
     page.get_by_role("button", name="Import", exact=True).click()
