@@ -26,11 +26,11 @@ def act(client, noun: str, name: str, *things, **more):
 
 @pytest.mark.proof
 def test_run_search_matches_owner_title_and_scenario(boss, person, scenario_of):
-    ada = Who(person("ada"))
-    scenario = scenario_of(ada, title="Nine lives")
-    run = create_run(scenario.document, ada, scenario=scenario)
+    zoe = Who(person("zoe"))
+    scenario = scenario_of(zoe, title="Nine lives")
+    run = create_run(scenario.document, zoe, scenario=scenario)
     other = create_run(DOCUMENT, Who(person("bob")))
-    for words in ("ada", "Nine lives", scenario.key, str(run.pk)):
+    for words in ("zoe", "Nine lives", scenario.key, str(run.pk)):
         page = boss.get("/admin/runs/run/", {"q": words}).content.decode()
         assert str(run.pk) in page and str(other.pk) not in page, words
 
