@@ -81,7 +81,7 @@ def make_patch(document: ScenarioDocument, config: Mapping[str, object], setup: 
 
 
 def edit_settings(document: ScenarioDocument, config: Mapping[str, object], setup: ProxySetup) -> Edited:
-    """Like `make_patch`, for whoever has the files anyway: nothing is quoted, so no line counts as a secret. `config` adds no servers."""
+    """Like `make_patch`, for the owner of the files: nothing is quoted, so no line counts as a secret. `config` adds no servers."""
     target = Target(document, config_of(config), follow_scenario(setup, document))
     versions = Versions(target.setup)
     version, notes = Patcher([target], "", versions, versions.originals).change_files()

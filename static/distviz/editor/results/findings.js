@@ -8,7 +8,7 @@ import { keepUnits } from "../../stress/text.js";
 
 const MAX_LINKS = 6;
 /** One bad timeout makes every test worse. The table shows that, and the rest is folded. */
-const MAX_WORSE = 2;
+const MAX_WORSE = 1;
 
 /** The verdict's detail has the first finding, and may have the first unsimulated part. */
 export function Findings({ result, onSelect, onShowLine }) {
