@@ -96,7 +96,7 @@ def test_the_settings_are_those_of_one_pool_after_the_other(name, monkeypatch):
 
     monkeypatch.setattr(Patcher, "write_all", note_settings)
     notes, count = patch_all(), len(settings)
-    monkeypatch.setattr(several_pools._Series, "count_independent", lambda _series, _targets: 1)
+    monkeypatch.setattr(several_pools._Series, "_count_independent", lambda _series, _targets: 1)
     assert notes == patch_all()
     assert settings[:count] == settings[count:] and count >= 10
 
