@@ -4,6 +4,9 @@ import pytest
 
 MARKER_OF_FIXTURE = {"playwright": "browser", "product": "stack"}
 
+ROW_MARKERS = {"quick_rows": ("proof", False), "proof_rows": ("proof", True), "soak_except": ("soak", False)}
+"""The tier that each assigns, and whether to the rows that it names or to all others."""
+
 
 @pytest.hookimpl(wrapper=True)
 def pytest_pycollect_makeitem():
@@ -29,12 +32,12 @@ def _mark_fixtures(cases: list[pytest.Function]) -> None:
 
 
 def _mark_rows(cases: list[pytest.Function]) -> None:
-    mark = cases[0].get_closest_marker("quick_rows") or cases[0].get_closest_marker("proof_rows")
-    if mark is None:
-        return
-    rows = {case.callspec.id.removeprefix("chromium-").removesuffix("-chromium"): case for case in cases}
-    if unknown := sorted(set(mark.args) - set(rows)):  # a misspelt id would silently move its row to the other tier
-        pytest.fail(f"{mark.name} of {cases[0].originalname} names rows that do not exist: {unknown}", pytrace=False)
-    proofs = set(mark.args) if mark.name == "proof_rows" else set(rows) - set(mark.args)
-    for row in proofs:
-        rows[row].add_marker("proof")
+    for name, (tier, marks_named_rows) in ROW_MARKERS.items():
+        mark = cases[0].get_closest_marker(name)
+        if mark is None:
+            continue
+        rows = {case.callspec.id.removeprefix("chromium-").removesuffix("-chromium"): case for case in cases}
+        if unknown := sorted(set(mark.args) - set(rows)):  # a misspelt id would silently move its row to the other tier
+            pytest.fail(f"{name} of {cases[0].originalname} names rows that do not exist: {unknown}", pytrace=False)
+        for row in set(mark.args) if marks_named_rows else set(rows) - set(mark.args):
+            rows[row].add_marker(tier)
