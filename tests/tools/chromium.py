@@ -1,6 +1,7 @@
 """Finds the Chromium that the browser tests drive; `python -m tests.tools.chromium` gets one where there is none."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -11,6 +12,8 @@ NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chro
 """The headless shell comes first: it loads a page in half the CPU time."""
 
 SENTENCE = "No Chromium starts here: install your distribution's package `chromium`, or set CHROMIUM=/path/to/it."
+
+INSTALL = (sys.executable, "-m", "playwright", "install", "--only-shell", "chromium")
 
 TIMEOUT_S = 180
 
@@ -41,16 +44,16 @@ def _succeeds(*command: str) -> bool:
 
 
 def _playwrights() -> str | None:
-    """In a process of its own: Playwright cannot be started where a test has started it already."""
-    ask = "from playwright.sync_api import sync_playwright as p\nwith p() as one: print(one.chromium.executable_path)"
-    path = subprocess.run([sys.executable, "-c", ask], capture_output=True, text=True, check=True).stdout.strip()
-    return path if Path(path).exists() else None
+    """Its headless shell. Playwright's API names only the path of the full browser."""
+    plan = subprocess.run([*INSTALL, "--dry-run"], capture_output=True, text=True, check=True).stdout
+    folder = Path(re.search(r"Install location: +(.+)", plan)[1])
+    return next(map(str, folder.glob("*/chrome-headless-shell")), None)
 
 
 def get(system: bool) -> str | None:
     """Download Playwright's Chromium into the user's cache; its path, or None. system: root may fall back to apt-get."""
     print("Downloading Chromium for the browser tests ...", flush=True)
-    if _succeeds(sys.executable, "-m", "playwright", "install", "--no-shell", "chromium") and (path := find()):
+    if _succeeds(*INSTALL) and (path := find()):
         return path
     if system and os.geteuid() == 0 and shutil.which("apt-get"):
         print("Playwright could not install Chromium; trying apt-get ...", flush=True)
