@@ -1,7 +1,7 @@
 # make run    starts everything on http://127.0.0.1:8000 (PORT=8001 for another port); Ctrl-C stops it
 #             SYSTEMS=DIR and LESSONS=DIR load your own systems and lessons, also after a change; SHARED=1 gives each browser its own work
 # make test   runs the quick tests, and make test-slow the others that every CI run includes; ONLY=PATH (docs/internals/testing.md)
-# make proof  runs the expensive tests of what changed (BASE=COMMIT: since then); ONLY=raft or a path, SHARE=1 to 6, FULL=1 all
+# make proof  runs the expensive tests of what changed (BASE=COMMIT: since then); ONLY=raft or a path, FULL=1 all
 # make soak   runs many fresh seeds and repeated kills, for hours; SOAK_SEED=N repeats a run
 # make system-python runs the readers' tests on /usr/bin/python3; ONLY=tests runs all quick and slow tests there
 # make lint   runs the static checks; make format formats; make durations, make transcripts and make witnesses update the tests' recordings
@@ -24,7 +24,7 @@ INSTALL = @python=; \
 VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 # One process for each core, up to four. Idle BLAS threads spin, and the other cores have tests of their own.
 PYTEST = OPENBLAS_NUM_THREADS=1 $(VENV) -m pytest --numprocesses=logical --maxprocesses=4
-PROOFS = $(PYTEST) -m proof --durations-path=tests/durations.json
+PROOFS = $(PYTEST) -m proof -p tests.suite.deadline -p tests.suite.selection
 
 # ONLY lists paths, or words for pytest's -k, separated by commas. Under xdist, pytest does not report a missing path.
 LISTED = $(shell echo $(ONLY) | tr , ' ')
@@ -33,7 +33,6 @@ WORDS = $(filter-out tests%,$(LISTED))
 CHECK_PATHS = $(foreach path,$(PATHS),$(if $(wildcard $(firstword $(subst ::, ,$(path)))),,$(error ONLY: $(path) does not exist)))
 KEYWORDS = $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
 NAMED = $(CHECK_PATHS) $(PATHS) $(KEYWORDS)
-AFFECTED ?= $(if $(ONLY)$(SHARE)$(FULL),,1)
 
 .PHONY: run tools chromium firefox browser-runtime kernels proof-tools test test-slow proof soak durations transcripts witnesses
 .PHONY: validate bench docs pictures messages lint format lock wheels ranges
@@ -83,14 +82,13 @@ system-python: tools
 proof-tools: chromium firefox browser-runtime kernels
 
 proof: proof-tools
-	@$(PROOFS) $(NAMED) $(if $(SHARE),--splits=6 --group=$(SHARE)) \
-		$(if $(AFFECTED),-p tests.suite.selection '--changed-since=$(BASE)') $(ARGS)
+	@$(PROOFS) $(NAMED) '--changed-since=$(BASE)' $(if $(ONLY)$(FULL),,--affected-only) $(if $(UNTIL),--until=$(UNTIL)) $(ARGS)
 
 soak: proof-tools
 	@SOAK_SEED=$(or $(SOAK_SEED),$$($(VENV) -c 'import random; print(random.randrange(1, 10**9))')) $(PYTEST) -m soak $(NAMED) $(ARGS)
 
 durations: proof-tools
-	@$(PROOFS) --store-durations $(if $(ONLY),$(NAMED),--clean-durations) $(ARGS)
+	@$(PROOFS) -p tests.suite.durations $(CHECK_PATHS) $(if $(WORDS),$(error ONLY: durations are recorded for whole files or folders)) $(PATHS) $(ARGS)
 
 RECORDING = $(shell grep -rslE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(PATHS),tests))
 

@@ -335,7 +335,7 @@ CALLED = {"djangorestframework": "rest_framework", "drf-spectacular": "drf_spect
           "opentelemetry-proto": "opentelemetry.proto", "arro3-core": "arro3.core", "arro3-io": "arro3.io"}
 # Used without being named: redis-py takes hiredis up by itself; Django takes psycopg by DATABASE_URL.
 # Plugins of the tests act by being there. cryptography is listed only for its upper bound on Intel Macs.
-UNNAMED = {"pytest-split", "pytest-random-order",
+UNNAMED = {"pytest-random-order",
            "hiredis", "psycopg", "pytest-django", "pytest-playwright", "pytest-xdist", "cryptography"}
 
 

@@ -31,11 +31,11 @@ jobs:
           - { os: ubuntu-24.04, python: "3.14" }
           - { os: macos-15, python: "3.14" }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 75
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # the history gives the changed files and the share
+          fetch-depth: 0 # the history gives the changed files
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
@@ -47,10 +47,6 @@ jobs:
 
   proofs:
     if: github.event_name == 'push' || github.event_name == 'pull_request'
-    strategy:
-      fail-fast: false
-      matrix:
-        share: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -60,7 +56,7 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
-      - run: make proof SHARE=${{ matrix.share }}
+      - run: make proof FULL=1
         env:
           PYTHON: python3.11
 

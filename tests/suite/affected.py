@@ -5,6 +5,8 @@ one of its scenarios.
 """
 
 import re
+from collections.abc import Collection
+from typing import NamedTuple
 
 from tests.suite.changes import Changes
 from tests.suite.importers import Importers
@@ -18,11 +20,16 @@ RULES = (
     (rf"simulator/systems/({CONSENSUS})/", f"{SYSTEM} systems/consensus", "systems/test_ course"),
     (r"simulator/systems/(load_balancer|architecture)/", SYSTEM, "systems/test_ course in_browser/test_wasm samplers validation"),
     (r"simulator/systems/(\w+)/", SYSTEM, "systems/test_ course"),
+    (r"simulator/systems/", "systems", "scenarios"),
     (r"simulator/scenarios/builtin/(\w+)/", r"@\1", r"systems/\1/ scenarios course"),
-    (r"simulator/(scenarios/course/lessons|course)/", "lessons", "front/test_lesson"),
+    (r"simulator/(scenarios/course/lessons|course)/", "lessons course", "front/test_lesson browser/test_course"),
     (r"simulator/scenarios/course/", "course", "web browser/test_course"),
     (r"simulator/scenarios/exercises/", "maelstrom", "course browser/test_course"),
-    (r"simulator/studies/stress/", "studies reports validation/stress", "runs web python_api terminal released"),
+    (
+        r"simulator/studies/stress/",
+        "studies reports validation/stress validation/rollouts validation/incidents",
+        "runs web python_api terminal released",
+    ),
     (r"simulator/studies/edit/", "studies reports validation/edits", "runs web python_api terminal released"),
     (r"simulator/studies/fix/", "studies validation/patches", "runs web python_api terminal released"),
     (r"simulator/studies/", "studies reports", "runs web python_api terminal released"),
@@ -58,28 +65,47 @@ RULES = (
 """(the beginning of a path, the proofs of that code, the proofs of code that uses it). The first rule that matches applies."""
 
 
-def affected(changes: Changes, importers: Importers) -> list[list[str]]:
-    """Four lists of targets, most relevant first: changed tests, the proofs of changed code, of its users, and of unknown changes."""
+class Targets(NamedTuple):
+    """The test files that changed, the proofs of the changed code, and the proofs of code that uses it."""
+
+    tests: set[str]
+    own: set[str]
+    users: set[str]
+
+
+def find_targets(paths: list[str], importers: Importers) -> Targets:
+    """What a change of these files affects."""
     own: set[str] = set()
     users: set[str] = set()
-    for path in changes.paths:
+    for path in paths:
         match, *targets = next((match, *targets) for pattern, *targets in RULES if (match := re.match(pattern, path)))
         own.update(match.expand(targets[0]).split())
         users.update(match.expand(targets[1]).split())
-    for file in importers.of(changes.paths, "simulator/"):
+    for file in importers.of(paths, "simulator/"):
         if match := re.match(r"simulator/systems/(\w+)/", file):
             users.update(match.expand(SYSTEM).split())
-    users |= _tests(importers.of(changes.paths, "tests/"))
-    return [sorted(_tests(set(changes.paths))), sorted(own), sorted(users - own), [] if changes.complete else [EVERYTHING]]
+    users |= _tests(importers.of(paths, "tests/"))
+    return Targets(_tests(set(paths)), own, users)
 
 
-def matches(file: str, systems: list[str], targets: list[str]) -> bool:
-    """Whether one of the targets covers a case of this file whose parameters name these systems."""
-    for target in targets:
-        path, _at, system = target.partition("@")
-        if file.startswith(f"tests/{path}") and system in ("", *systems):
-            return True
-    return EVERYTHING in targets
+def rank_targets(changes: Changes, importers: Importers) -> dict[str, int]:
+    """The rank of each affected target, from 0 for the most relevant. The users of any step come after the own proofs of all steps."""
+    steps = [find_targets(paths, importers) for paths in changes.steps]
+    groups = [group for step in steps for group in (step.tests, step.own)]
+    groups += [step.users for step in steps]
+    if not changes.complete:
+        groups.append({EVERYTHING})
+    ranks: dict[str, int] = {}
+    for rank, group in enumerate(groups):
+        for target in group:
+            ranks.setdefault(target, rank)
+    return ranks
+
+
+def covers(target: str, file: str, systems: Collection[str]) -> bool:
+    """Whether the target covers a case of this file whose parameters name these systems."""
+    path, _at, system = target.partition("@")
+    return target == EVERYTHING or (file.startswith(f"tests/{path}") and system in ("", *systems))
 
 
 def _tests(paths: set[str]) -> set[str]:

@@ -5,12 +5,13 @@ from pathlib import Path
 from typing import NamedTuple
 
 MAIN_BRANCHES = ("origin/HEAD", "origin/main", "main")
+RECENT_COMMITS = 100
 
 
 class Changes(NamedTuple):
-    """complete: whether `paths` is the whole change. If not, any other file may have changed too. source: where the paths come from."""
+    """The changed paths: one list if git knows where the change began, and otherwise one for each recent commit, newest first."""
 
-    paths: list[str]
+    steps: list[list[str]]
     complete: bool
     source: str
 
@@ -31,9 +32,10 @@ def changes(root: Path, base: str = "") -> Changes:
     commit = _commit(root, name)
     # A shallow clone may hold both commits but not their common ancestor.
     if commit and (paths := _since(root, git(root, "merge-base", commit, "HEAD") or commit)):
-        return Changes(paths, True, f"since {name}")
+        return Changes([paths], True, f"since {name}")
     reason = f"nothing differs from {name}" if commit else f"git does not know {name}"
-    return Changes(_since(root, _commit(root, "HEAD~") or "HEAD"), False, reason)
+    steps = [_since(root, "HEAD"), *_list_recent_commits(root)]
+    return Changes([paths for paths in steps if paths], False, reason)
 
 
 def _commit(root: Path, name: str) -> str | None:
@@ -44,3 +46,10 @@ def _since(root: Path, commit: str) -> list[str]:
     changed = git(root, "diff", "--name-only", "--no-renames", "-z", commit, "--")  # a moved file counts in both places
     untracked = git(root, "ls-files", "--others", "--exclude-standard", "-z")
     return sorted({path for listing in (changed, untracked) for path in (listing or "").split("\0") if path})
+
+
+def _list_recent_commits(root: Path) -> list[list[str]]:
+    """The paths of each. A commit without a parent, as at the end of a shallow clone, would list every file."""
+    options = ["--name-only", "--no-renames", "--min-parents=1", f"--max-count={RECENT_COMMITS}", "--format=%x00"]
+    listing = git(root, "-c", "core.quotePath=false", "log", *options) or ""
+    return [commit.strip().splitlines() for commit in listing.split("\0")]

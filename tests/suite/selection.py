@@ -1,121 +1,123 @@
-"""A pytest plugin that selects the proofs of a change, alone or in addition to a group of pytest-split."""
+"""A pytest plugin that orders the proofs: those that failed last time, those that the change affects, and then the others."""
 
-import json
+import math
 from collections import defaultdict
 from collections.abc import Generator
-from functools import cache
+from functools import cache, cached_property
+from itertools import groupby
 from pathlib import Path
 
 import pytest
+from xdist.scheduler import LoadScopeScheduling
 
-from tests.suite.affected import affected, matches
+from tests.suite import outcomes
+from tests.suite.affected import covers, rank_targets
 from tests.suite.changes import changes
+from tests.suite.durations import read_durations
 from tests.suite.importers import Importers
 
-LIMIT_S = 2400
-"""The recorded durations of the selected proofs add up to at most this: 20 minutes on two cores, after 20 for the rest of CI."""
+FAILED_RANK, UNAFFECTED_RANK = -1, math.inf
 
-UNRECORDED_S = 1.0
-
-TARGETS = pytest.StashKey[list[list[str]]]()
-HEADER = pytest.StashKey[str]()
-LEFT_OUT = pytest.StashKey[list[str]]()
+FACTS = pytest.StashKey[dict]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--changed-since", default="", metavar="COMMIT", help="where the change began (default: the main branch)")
+    parser.addoption("--affected-only", action="store_true", help="leave out what the change does not affect, unless it failed last time")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Ask git once, so that all xdist workers select the same cases even if a file changes meanwhile."""
-    config.stash[LEFT_OUT] = []
+    """Look once, so that all xdist workers select the same cases even if a file changes meanwhile."""
     if hasattr(config, "workerinput"):
-        config.stash[TARGETS] = config.workerinput["targets"]
+        config.stash[FACTS] = config.workerinput["selection"]
         return
     found = changes(config.rootpath, config.option.changed_since)
-    config.stash[TARGETS] = affected(found, Importers(config.rootpath))
     if found.complete:
-        config.stash[HEADER] = f"changed files: {len(found.paths)} {found.source}"
+        header = f"changed files: {len(found.steps[0])} {found.source}"
     else:
-        config.stash[HEADER] = f"changed files: unknown, because {found.source}; every proof counts as affected"
+        header = f"changed files: unknown, because {found.source}; the proofs of the latest commits come first"
+    config.stash[FACTS] = {"header": header, "ranks": rank_targets(found, Importers(config.rootpath)), "outcomes": outcomes.read()}
+    config.pluginmanager.register(outcomes.Recorder())
 
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_configure_node(node) -> None:
-    node.workerinput["targets"] = node.config.stash[TARGETS]
+    node.workerinput["selection"] = node.config.stash[FACTS]
+
+
+def pytest_report_header(config: pytest.Config) -> str:
+    return config.stash[FACTS]["header"]
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None]:
-    """Add affected files while they fit: the most relevant first, and among those the cheapest."""
-    proofs = [item for item in items if item.get_closest_marker("proof") and not item.get_closest_marker("soak")]
+    """Among files of one rank, those that have not passed for longest come first, and among those the cheapest."""
     yield
-    durations = json.loads(Path(config.option.durations_path).read_text(encoding="utf-8"))
+    last_outcomes = config.stash[FACTS]["outcomes"]
+    seconds = read_durations(config.rootpath)
+    batches = _group_by_rank_and_file(items, config.stash[FACTS]["ranks"], last_outcomes)
 
-    def add_up(cases) -> float:
-        return sum(durations.get(case.nodeid, UNRECORDED_S) for case in cases)
+    def find_place(batch: tuple[float, str]) -> tuple:
+        rank, file = batch
+        passed_at = min(last_outcomes.get(case.nodeid, outcomes.NEVER) for case in batches[batch])
+        return rank, passed_at, seconds.get(file, 0), file
 
-    chosen = set(items) if config.option.splits else set()
-    remaining_s = LIMIT_S - add_up(case for case in proofs if case in chosen)
-    left_out = set()
-    for targets in config.stash[TARGETS]:
-        files = _group_by_file([case for case in proofs if case not in chosen], targets)
-        for seconds, file in sorted((add_up(cases), file) for file, cases in files.items()):
-            if seconds <= remaining_s:
-                chosen.update(files[file])
-                remaining_s -= seconds
-            else:
-                left_out.add(file)
-    config.stash[LEFT_OUT] = sorted(left_out)
-    items[:] = [case for case in proofs if case in chosen]
+    wanted = [(rank, file) for rank, file in batches if rank != UNAFFECTED_RANK or not config.option.affected_only]
+    items[:] = [case for batch in sorted(wanted, key=find_place) for case in batches[batch]]
 
 
-def _group_by_file(cases: list[pytest.Item], targets: list[str]) -> dict[str, list[pytest.Item]]:
-    """The cases that match a target. Those of a file run together or not at all, because they share their fixtures."""
-    files = defaultdict(list)
+def _group_by_rank_and_file(cases: list[pytest.Item], ranks: dict[str, int], last_outcomes: dict[str, int]) -> dict[tuple, list]:
+    @cache
+    def find_rank(file: str, systems: frozenset[str]) -> float:
+        return min((rank for target, rank in ranks.items() if covers(target, file, systems)), default=UNAFFECTED_RANK)
+
+    batches = defaultdict(list)
     for case in cases:
-        file = case.nodeid.partition("::")[0]
-        if matches(file, _find_systems(case), targets):
-            files[file].append(case)
-    return files
+        file = _find_file(case.nodeid)
+        has_failed = last_outcomes.get(case.nodeid) == outcomes.FAILED
+        rank = FAILED_RANK if has_failed else find_rank(file, _find_systems(case))
+        batches[rank, file].append(case)
+    return batches
 
 
-def _find_systems(case: pytest.Item) -> list[str]:
+def _find_file(nodeid: str) -> str:
+    return nodeid.partition("::")[0]
+
+
+def _find_systems(case: pytest.Item) -> frozenset[str]:
     """The systems that the parameters of a case name, by their key or by that of a scenario."""
     values = case.callspec.params.values() if hasattr(case, "callspec") else ()
     systems = _map_keys_to_systems()
-    return [systems[value] for value in values if isinstance(value, str) and value in systems]
+    return frozenset(systems[value] for value in values if isinstance(value, str) and value in systems)
 
 
 @cache
 def _map_keys_to_systems() -> dict[str, str]:
-    from simulator.engine.system import registered  # the process that only starts the workers need not load the systems
-    from simulator.scenarios.library import builtin
+    """Each system has a folder of its name, with a file for each built-in scenario."""
+    files = Path(__file__).parents[2].glob("simulator/scenarios/builtin/*/*.json")
+    return {key: file.parent.name for file in files for key in (file.stem, file.parent.name)}
 
-    return {key: document.system for key, document in builtin().items()} | {key: key for key in registered()}
 
+class OrderedScheduling(LoadScopeScheduling):
+    """Hands out the cases in their order. Neighbours from one file go to one worker, because they share their fixtures."""
 
-def pytest_sessionfinish(session: pytest.Session) -> None:
-    """Only the workers collect, and only the controller prints. A change that affects no proof is not a failure."""
-    if hasattr(session.config, "workeroutput"):
-        session.config.workeroutput["left_out"] = session.config.stash[LEFT_OUT]
-    if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
-        session.exitstatus = pytest.ExitCode.OK
+    def _split_scope(self, nodeid: str) -> str:
+        return self._scopes[nodeid]
+
+    @cached_property
+    def _scopes(self) -> dict[str, str]:
+        neighbours = groupby(self.collection, _find_file)
+        return {nodeid: str(number) for number, (_file, nodeids) in enumerate(neighbours) for nodeid in nodeids}
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_testnodedown(node) -> None:
-    if hasattr(node, "workeroutput"):  # a worker that crashed has none
-        node.config.stash[LEFT_OUT] = node.workeroutput["left_out"]
+def pytest_xdist_make_scheduler(config: pytest.Config, log) -> OrderedScheduling:
+    """Work stealing would start the second worker in the middle of the list."""
+    config.option.loadscopereorder = False
+    return OrderedScheduling(config, log)
 
 
-def pytest_report_header(config: pytest.Config) -> str:
-    return config.stash.get(HEADER, "")
-
-
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    """Print the command that runs what was left out."""
-    if files := config.stash[LEFT_OUT]:
-        folders = sorted({"/".join(file.split("/")[:2]) for file in files})
-        terminalreporter.section(f"affected files that did not fit the time limit: {len(files)}; to run their folders")
-        terminalreporter.line(f"make proof ONLY={','.join(folders)}")
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    """A change that affects no proof is not a failure."""
+    if session.config.option.affected_only and session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+        session.exitstatus = pytest.ExitCode.OK

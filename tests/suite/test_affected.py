@@ -5,27 +5,41 @@ from pathlib import Path
 
 import pytest
 
-from tests.suite.affected import EVERYTHING, RULES, affected, matches
+from tests.suite.affected import EVERYTHING, RULES, Targets, covers, find_targets, rank_targets
 from tests.suite.changes import Changes
+from tests.suite.durations import read_durations
 from tests.suite.importers import Importers
 
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).resolve().parents[2]
+PACKAGES = [file.parent.relative_to(ROOT / "simulator").as_posix() for file in sorted(ROOT.glob("simulator/*/__init__.py"))]
+SYSTEMS = [file.parent.relative_to(ROOT / "simulator").as_posix() for file in sorted(ROOT.glob("simulator/systems/*/__init__.py"))]
 importers = cache(Importers)
 
 
-def targets(*paths: str, complete: bool = True) -> list[list[str]]:
-    return affected(Changes(list(paths), complete, ""), importers(ROOT))
+def targets(*paths: str) -> Targets:
+    return find_targets(list(paths), importers(ROOT))
 
 
 @pytest.mark.parametrize("target", ["@raft", "front", "front/test_a", "front@raft", EVERYTHING])
 def test_a_target_is_a_path_a_system_or_both(target):
-    assert matches("tests/front/test_a.py", ["raft"], [target])
+    assert covers(target, "tests/front/test_a.py", ["raft"])
 
 
-def test_other_paths_and_systems_do_not_match():
-    assert not matches("tests/front/test_a.py", ["raft"], ["web@raft", "front@edge", "@edge", "test_"])
+@pytest.mark.parametrize("target", ["web@raft", "front@edge", "@edge", "test_"])
+def test_other_paths_and_systems_do_not_match(target):
+    assert not covers(target, "tests/front/test_a.py", ["raft"])
+
+
+@pytest.mark.parametrize("package", PACKAGES + SYSTEMS)
+def test_a_change_to_one_package_selects_its_proofs(package):
+    """The recorded durations name the files that have proofs."""
+    own = targets(f"simulator/{package}/new.py").own
+    proofs = read_durations(ROOT)
+    selected = {file for file in proofs if any(covers(target, file, []) for target in own)}
+    assert selected >= {file for file in proofs if file.startswith(f"tests/{package}/")}
+    assert 0 < len(selected) < len(proofs) / 2
 
 
 @pytest.mark.parametrize(
@@ -45,26 +59,29 @@ def test_other_paths_and_systems_do_not_match():
     ],
 )
 def test_a_path_selects_its_own_proofs_before_those_of_its_users(path, own, user, spared):
-    tests, owners, users, rest = targets(path)
-    assert own in owners and spared not in owners + users and tests == rest == []
-    assert user in users if user else users == []
+    found = targets(path)
+    assert own in found.own and spared not in found.own | found.users and not found.tests
+    assert user in found.users if user else not found.users
 
 
 def test_a_test_selects_itself_and_a_helper_the_tests_that_import_it():
-    assert targets("tests/suite/test_affected.py") == [["suite/test_affected.py"], [], [], []]
-    assert "suite/test_changes.py" in targets("tests/suite/changes.py")[2]
-    assert "released" in targets("tests/released/programs/python_api.py")[2]
-    assert "test_deploy.py" not in targets("tests/suite/changes.py")[2]
+    assert targets("tests/suite/test_affected.py") == ({"suite/test_affected.py"}, set(), set())
+    assert "suite/test_changes.py" in targets("tests/suite/changes.py").users
+    assert "released" in targets("tests/released/programs/python_api.py").users
+    assert "test_deploy.py" not in targets("tests/suite/changes.py").users
 
 
-def test_unknown_changes_make_every_proof_a_candidate():
-    assert targets(complete=False) == [[], [], [], [EVERYTHING]]
+def test_without_a_base_the_latest_commit_ranks_first_and_every_proof_is_a_candidate():
+    steps = [["docs/README.md"], ["simulator/runs/shelf.py"], ["simulator/terminal/units.py", "docs/README.md"]]
+    ranks = rank_targets(Changes(steps, False, ""), importers(ROOT))
+    assert ranks["test_docs"] < ranks["runs"] < ranks["terminal"] < ranks["web"] < ranks[EVERYTHING]
+    assert EVERYTHING not in rank_targets(Changes(steps, True, ""), importers(ROOT))
 
 
 def test_the_rules_name_only_paths_that_exist():
     files = [file.relative_to(ROOT).as_posix() for file in (ROOT / "tests").rglob("test_*.py")]
     named = {target for _pattern, *lists in RULES for target in " ".join(lists).split() if "\\" not in target}
-    assert [target for target in named if not any(matches(file, [], [target]) for file in files)] == []
+    assert [target for target in named if not any(covers(target, file, []) for file in files)] == []
 
 
 def test_imports_are_followed_in_every_spelling(tmp_path):
