@@ -65,14 +65,7 @@ def nodes(run, role):
 
 def changes(run, node, field):
     """(event, new value) for each change of a node's field."""
-    story = run.story
-    return [
-        (story.event(event), value)
-        for event in story.order
-        if story.where(event) == node
-        for name, value in story.changes.get(event, ())
-        if name == field
-    ]
+    return [(run.story.event(event), value) for event, name, value in run.changes(node) if name == field]
 
 
 def first_change(run, node, field, matches):

@@ -25,23 +25,20 @@ def _by_scenario():
     return sorted(library.chapter_keys(), key=lambda concept: library.page(concept).question.scenario)
 
 
-@pytest.mark.proof
+def _labels_of_unwritten_values(question, runs):
+    """A label such as C82 stands for the value "2.82" of the third client."""
+    labels = set(re.findall(r"(?a)\b([A-F])(\d{2,})\b", question.model_dump_json()))
+    if not labels:
+        return []
+    written = repr([operation["value"] for run in runs for operation in operations(run)])
+    return [letter + serial for letter, serial in labels if f"{ord(letter) - ord('A')}.{serial}'" not in written]
+
+
+@pytest.mark.quick_rows("consistency/logical-clock", "replication/read-repair", "load-balancing/least-connections")
 @pytest.mark.parametrize("concept", _by_scenario(), ids=lambda concept: f"{library.chapter_keys()[concept]}/{concept}")
 def test_the_run_shows_the_answer_and_no_other_choice(concept):
     question = library.page(concept).question
-    shown = _reader(concept)(*(Observed(question, lane) for lane in question.lanes or [None]))
+    runs = [Observed(question, lane) for lane in question.lanes or [None]]
+    shown = _reader(concept)(*runs)
     assert {key: bool(value) for key, value in shown.items()} == {choice.key: choice.key == question.answer for choice in question.choices}
-
-
-def _value_labels(concept):
-    return set(re.findall(r"(?a)\b([A-F])(\d{2,})\b", library.page(concept).question.model_dump_json()))
-
-
-@pytest.mark.quick_rows(
-    "logical-clock", "vector-clock", "read-repair", "eventual-consistency", "session-guarantees", "sequential-consistency"
-)
-@pytest.mark.parametrize("concept", [concept for concept in _by_scenario() if _value_labels(concept)])
-def test_value_labels_name_the_client_that_wrote_the_value(concept):
-    question = library.page(concept).question
-    written = repr([operation["value"] for lane in question.lanes or [None] for operation in operations(Observed(question, lane))])
-    assert [letter + serial for letter, serial in _value_labels(concept) if f"{ord(letter) - ord('A')}.{serial}'" not in written] == []
+    assert _labels_of_unwritten_values(question, runs) == []

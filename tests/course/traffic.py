@@ -14,7 +14,8 @@ def window(run, start, end):
 
 
 def keyframe(run, t_s):
-    [found] = [segment.keyframe for segment in run.segments if segment.from_ns == round(t_s * 1e9)]
+    t_ns = round(t_s * 1e9)
+    [found] = [segment.keyframe for segment in run.segments_until(t_ns) if segment.from_ns == t_ns]
     return found
 
 
@@ -33,7 +34,8 @@ def queues(run, t_s):
 def samples(run, column, start=None, end=None):
     """A column of the time series behind the charts."""
     first, last = window(run, start, end)
-    times, values = (np.concatenate([segment.tables["samples"][name] for segment in run.segments]) for name in ("t_ns", column))
+    segments = run.segments_until(last)
+    times, values = (np.concatenate([segment.tables["samples"][name] for segment in segments]) for name in ("t_ns", column))
     return values[(times > first) & (times <= last)]
 
 
@@ -76,8 +78,7 @@ class Requests:
 
     @classmethod
     def of(cls, run):
-        rows = run.rows("requests")
-        return cls({name: np.array(column, dtype=float if name.endswith("_ns") else None) for name, column in rows.items()})
+        return cls(run.requests)
 
     def __getattr__(self, name):
         return self._columns[name]

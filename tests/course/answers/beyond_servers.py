@@ -8,7 +8,7 @@ from tests.course.actors import changes, first_change, is_revealed, latency, lea
 
 
 def _environments(run, t_ns):
-    [frame] = [segment.keyframe for segment in run.segments if segment.from_ns == t_ns]
+    [frame] = [segment.keyframe for segment in run.segments_until(t_ns) if segment.from_ns == t_ns]
     return next(node["fields"]["environments"] for node in frame["nodes"] if node["id"] == "reports-0")
 
 

@@ -126,7 +126,12 @@ def idempotency(with_keys, without_keys):
 def fault_injection(run):
     without_faults = simulate(with_config(run.document, {"nemesis": {"rate_per_s": 0}}))
     assert not without_faults["breaches"] and near(without_faults["operations"]["ok"], 200)
-    faults = [(row["kind"], row["target"]) for segment in run.segments for row in segment.tables["actions"] if row["at_ns"] < run.pause_ns]
+    faults = [
+        (row["kind"], row["target"])
+        for segment in run.segments_until(run.pause_ns)
+        for row in segment.tables["actions"]
+        if row["at_ns"] < run.pause_ns
+    ]
     assert [kind for kind, _target in faults] == ["cut", "mend", "crash", "restart", "crash"] and faults[-1][1] == "participant-0"
     assert not run.summary_at(run.pause_ns)["breaches"] and run.document.config["faulty"] == "forgets_too_early"
     violations = run.summary_at(run.until_ns)["breaches"]

@@ -12,7 +12,7 @@ OLD_NODES = {"data_node-0", "data_node-1", "data_node-2"}
 
 def _fields(run, t_ns):
     """The fields of each node at the start of the segment that covers a time."""
-    segment = next(segment for segment in run.segments if t_ns < segment.until_ns)
+    segment = run.segments_until(t_ns)[-1]
     return {node["id"]: node["fields"] for node in segment.keyframe["nodes"]}
 
 
