@@ -96,9 +96,9 @@ def ignored_names(document: ScenarioDocument) -> set[str]:
     return {setting.name for setting in settings_of(document.options) if setting.obstacles}
 
 
-def silent_options(document: ScenarioDocument, names: list[str]) -> Iterator[str]:
-    """The options that can be changed without an effect or a warning."""
-    options, expected, warnings = options_of(document), outcome(document), setup_warnings(document)
+def silent_options(document: ScenarioDocument, names: list[str], expected: str) -> Iterator[str]:
+    """The options that can be changed without an effect or a warning. expected: the document's outcome."""
+    options, warnings = options_of(document), setup_warnings(document)
     ignored = " ".join(f"{name} {name}.*" for name in ignored_names(document))
     for name in names:
         variants = [] if matches(name, ignored) else [*changed(document, options[name], other_values(options[name], document.duration_s))]
@@ -138,7 +138,8 @@ def test_an_option_changes_the_run_or_gets_a_warning(system):
     unreached = " ".join((UNREACHED["all"] | UNREACHED.get(system, {})).values())
     silent = []
     for mode, document, names in modes(system):
-        assert outcome(with_ignored_options_changed(document)) == outcome(document), f"{mode}: an option with a warning has an effect"
+        expected = outcome(document)
+        assert outcome(with_ignored_options_changed(document)) == expected, f"{mode}: an option with a warning has an effect"
         unlisted = [name for name in names if not matches(name, unreached) and not matches(f"{mode}:{name}", unreached)]
-        silent += [f"{mode}:{name}" for name in silent_options(document, unlisted)]
+        silent += [f"{mode}:{name}" for name in silent_options(document, unlisted, expected)]
     assert not silent, "give these a `when` condition, or list them in unreached_options.toml"
