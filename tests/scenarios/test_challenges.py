@@ -156,11 +156,18 @@ def test_a_built_in_challenge_is_complete_in_both_languages(key):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", challenges())
-def test_builtin_challenge_passes_only_with_its_solution(key):
+def test_builtin_challenge_passes_with_its_solution_and_not_untouched(key):
     challenge = challenges()[key]
     assert grade_attempt(challenge, challenge.solution).met
     untouched = grade_attempt(challenge, Attempt())
     assert untouched.untouched and not untouched.met
+
+
+@pytest.mark.proof
+@pytest.mark.soak_except("commit-bug", "log-slow-handler", "raft-two-leaders", "slow-server", "store-keep-a-doctor", "zone-loss")
+@pytest.mark.parametrize("key", challenges())
+def test_the_near_misses_of_a_built_in_challenge_fail(key):
+    challenge = challenges()[key]
     assert [grade_attempt(challenge, failure).met for failure in challenge.failures] == [False, False]
 
 

@@ -38,6 +38,7 @@ def test_every_bound_of_the_schema_is_listed(system):
 
 
 @pytest.mark.quick_rows("multi_paxos", "paxos", "raft")
+@pytest.mark.soak_except("multi_paxos", "paxos", "raft", "map_reduce", "sharded_files")
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_documents_are_valid_and_cover_every_option(system):
     documents = defaultdict(list)  # two lists of the same length share a label

@@ -124,13 +124,12 @@ def test_each_declared_violation_belongs_to_a_scenario_and_has_a_reason():
 
 @pytest.mark.proof
 def test_the_order_of_hashes_changes_no_digest():
-    """This process was started under another PYTHONHASHSEED. One scenario a system."""
+    """This process was started under another PYTHONHASHSEED. One scenario a system; most scenarios' own seed, 1, is checked above."""
     one = {document.system: key for key, document in reversed(builtin().items())}
-    assert digests.changed(_elsewhere("31337", list(one.values()), [1]), digests.frozen()["digests"]) == []
+    assert digests.changed(_elsewhere("31337", list(one.values()), [2]), digests.frozen()["digests"]) == []
 
 
 @pytest.mark.parametrize(("hash_seed", "seeds"), [
-    pytest.param("31337", [2], id="31337-seed 2", marks=pytest.mark.proof),  # most scenarios' own seed is 1, which is checked above
     pytest.param("1", digests.SEEDS, id="1-all seeds", marks=pytest.mark.soak),
     pytest.param(str(SOAK_SEED + 1), digests.SEEDS, id="fresh-all seeds", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("system", systems())

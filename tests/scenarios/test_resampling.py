@@ -23,6 +23,7 @@ from simulator.studies.experiment import cell as cells
 from simulator.studies.experiment.plan import planned
 from simulator.studies.experiment.sizing import verdict
 from simulator.studies.experiment.verdict.prediction_interval import widening, widening_of_differences
+from tests.proof import fixed_soak_seeds, proof_seeds
 
 ALL = 10**18
 
@@ -193,12 +194,12 @@ def test_differences_use_confidence_not_prediction_interval():
     assert widening(drawn) == widening_of_differences(drawn) == 1.0
 
 
-@pytest.mark.proof
-def test_interval_covers_held_out_days():
+@pytest.mark.parametrize("tried", [*proof_seeds(20), *fixed_soak_seeds(60)])
+def test_interval_covers_held_out_days(tried):
     """With busy servers, the intervals of the mean and p99 cover about 95 % of held-out days."""
     fresh = [record(document(made), 1, 0, {made.key: made})[0] for made in map(differing, range(1000, 1040))]
     held = []
-    for seed in range(1, 61):
+    for seed in tried:
         found = measured(differing(seed), 10)
         tail = found[0][1]
         for _record, more in found[1:]:
@@ -209,7 +210,7 @@ def test_interval_covers_held_out_days():
     assert 0.87 <= np.mean(held) <= 0.995
 
 
-@pytest.mark.parametrize("recorded_days", [pytest.param(6, marks=pytest.mark.proof), pytest.param(30, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("recorded_days", [pytest.param(1, marks=pytest.mark.proof), pytest.param(30, marks=pytest.mark.soak)])
 def test_sizing_meets_slo_on_held_out_days(recorded_days):
     """Sizing by exact replay accepts a server count that misses the limit on most of 20 held-out days."""
     fresh, missed, sizes = [traffic(seed) for seed in range(2000, 2020)], [], []
@@ -256,11 +257,11 @@ def sized(made: Recording, plan: dict, limit_ms: float, first: int) -> int:
     raise AssertionError("no number is enough")
 
 
-@pytest.mark.proof
-def test_sizing_meets_slo_with_autocorrelated_varying_load():
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(12)])
+def test_sizing_meets_slo_with_autocorrelated_varying_load(tried):
     """Size from one day for p99 within the limit at 95 % confidence, then check on 20 other days."""
     fresh, missed = [wandering(seed) for seed in range(2000, 2020)], []
-    for seed in range(1, 13):
+    for seed in tried:
         made = wandering(seed)
         plan = planned(document(made, 300), {"kind": "sizing", "sizing": {"below_ms": 450, "percentile": 0.99, "high": 40}})
         servers = sized(made, plan, 450, 17)

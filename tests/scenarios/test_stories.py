@@ -47,8 +47,8 @@ def test_beat_title_and_text_are_short(key):
     assert [beat["title"] for beat in story(key) if len(beat["title"]) > 20] == []
 
 
-@pytest.mark.proof_rows("edge-ten-thousand", "log-group-coordinator", "hdfs-thousand-nodes", "commit-throughput-collapses")
-@pytest.mark.parametrize("key", builtin())
+@pytest.mark.proof_rows("log-group-coordinator", "hdfs-thousand-nodes", "commit-throughput-collapses")
+@pytest.mark.parametrize("key", [pytest.param(key, marks=pytest.mark.soak) if key == "edge-ten-thousand" else key for key in builtin()])
 def test_last_beat_action_is_accepted_at_its_time(key):
     last = story(key)[-1]
     if "action" not in last["turn"]:

@@ -180,7 +180,7 @@ def test_rolling_update():
     assert (run.counted("failed", 0, 30), run.counted("failed", 30, 60)) == (33, 0)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_large_cluster():
     found = lanes("large-cluster")
     assert played("large-cluster").summary["in_system"] == about(1750)
