@@ -36,10 +36,10 @@ def scheduled(rows, seed, cut=LONG, **config):
 @pytest.mark.parametrize("kind", list(PALETTE))
 def test_each_fault_is_done_and_mended_before_the_given_share_of_the_run(kind):
     fault = PALETTE[kind]
-    run, rows = broken(faults=[kind], chats=2)
+    run, rows = broken(cut=Plan(25 * S, 25 * S, 25 * S), faults=[kind], chats=2)
     done = [row for row in rows if row["kind"] == fault.does]
     assert len(done) > 10
-    assert all(row["by"] == "nemesis" and row["at_ns"] <= 80 * S or kind == "crash_at" for row in rows)
+    assert all(row["by"] == "nemesis" and row["at_ns"] <= 20 * S or kind == "crash_at" for row in rows)
     if fault.undo != fault.does and kind != "crash_at":
         assert {row["kind"] for row in rows} <= {fault.does, fault.undo, "heal"}
     keyframe = run.keyframe()

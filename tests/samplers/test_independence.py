@@ -12,7 +12,11 @@ from simulator.engine.setup import Setup
 from tests.samplers import fit, traffic
 from tests.tools.toys import start
 
-COUNTS = [pytest.param(3000, id="few"), pytest.param(50_000, id="many", marks=pytest.mark.proof)]
+COUNTS = [
+    pytest.param(3000, id="few"),
+    pytest.param(20_000, id="more", marks=pytest.mark.proof),
+    pytest.param(50_000, id="many", marks=pytest.mark.soak),
+]
 DELAY = {"law": "exponential"}
 
 

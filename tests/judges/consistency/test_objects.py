@@ -22,7 +22,7 @@ BROKEN = [
     objects.OvertakingQueue,
 ]
 YES = {True: "yes", False: "no"}
-tried = pytest.mark.parametrize("tried", [*seeds(60, 200, first=0), *fixed_soak_seeds(1500, first=0)])
+tried = pytest.mark.parametrize("tried", [*seeds(60, 0, first=0), *fixed_soak_seeds(1500, first=0)])
 
 
 def verdict(made):

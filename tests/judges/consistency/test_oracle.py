@@ -9,11 +9,11 @@ from simulator.judges.consistency.judging import judge
 from simulator.judges.consistency.sessions import GUARANTEES
 from tests.judges.consistency import oracle
 from tests.judges.consistency.stores import small
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 
 pytestmark = pytest.mark.slow
 
-tried = pytest.mark.parametrize("tried", seeds(60, 500, first=0))
+tried = pytest.mark.parametrize("tried", [*seeds(60, 200, first=0), *fixed_soak_seeds(500, first=0)])
 YES = {True: "yes", False: "no"}
 
 
@@ -114,7 +114,6 @@ def _open(one, end):
     return replace(one, ends=None) if one.ends is not None and one.ends > end else one
 
 
-@pytest.mark.proof_rows("sequential-seeds 0-499", "causal-seeds 0-499", "read_your_writes-seeds 0-499", "monotonic_reads-seeds 0-499", "monotonic_writes-seeds 0-499", "writes_follow_reads-seeds 0-499")
 @tried
 @pytest.mark.parametrize("model", ["sequential", "causal", *GUARANTEES])
 def test_a_conflict_of_the_weaker_models_is_one_by_itself(model, tried):

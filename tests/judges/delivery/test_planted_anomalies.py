@@ -4,7 +4,7 @@ import pytest
 
 from simulator.judges.delivery.judging import affected_sends, judge
 from tests.judges.delivery import kafka
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 
 pytestmark = pytest.mark.slow
 
@@ -43,7 +43,7 @@ def violated(history):
     return {verdict.model: verdict.more["anomaly"] for verdict in found if verdict.verdict != "yes"}
 
 
-@pytest.mark.parametrize("tried", proof_seeds(1500, first=0))
+@pytest.mark.parametrize("tried", [*proof_seeds(300, first=0), *fixed_soak_seeds(1500, first=0)])
 def test_correct_log_passes_and_unseen_records_are_counted(tried):
     logs = [kafka.Kafka(seed) for seed in tried]
     for seed, log in zip(tried, logs, strict=True):

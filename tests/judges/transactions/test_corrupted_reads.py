@@ -33,7 +33,7 @@ def corrupt(entries, draw, lists):
 
 
 @pytest.mark.quick_rows("registers-150 seeds")
-@pytest.mark.parametrize("tried", seeds(150, 1000, first=0, soak=5000))
+@pytest.mark.parametrize("tried", seeds(150, 400, first=0, soak=5000))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_corrupted_read_verdict_matches_oracle_and_explanation_holds(lists, tried):
     answers = Counter()

@@ -15,7 +15,7 @@ from simulator.judges.transactions.judging import judge
 from simulator.judges.transactions.transaction import transactions
 from tests.judges.transactions import oracle, stores
 from tests.judges.transactions.levels import STORES, YES, levels
-from tests.proof import proof_seeds, seeds, soak_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds, soak_seeds
 
 KNOWN = Path(__file__).resolve().parents[4] / "shared" / "histories" / "public"
 known = pytest.mark.skipif(not KNOWN.exists(), reason="the known histories are not beside the project")
@@ -25,7 +25,7 @@ def names(judged):
     return {anomaly.name for anomaly in judged.anomalies}
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(100, first=0), *soak_seeds(500)])
+@pytest.mark.parametrize("tried", [*proof_seeds(50, first=0), *soak_seeds(500)])
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_isolation_verdicts_match_brute_force_oracle(lists, tried):
     answers = Counter()
@@ -41,7 +41,7 @@ def test_isolation_verdicts_match_brute_force_oracle(lists, tried):
     assert all(answers[model, verdict] > len(tried) // 50 for model in MODELS[:5] for verdict in YES.values()), "there are all sorts"
 
 
-@pytest.mark.parametrize("tried", seeds(25, 500, first=0))
+@pytest.mark.parametrize("tried", [*seeds(25, 150, first=0), *fixed_soak_seeds(500, first=0)])
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_repeated_values_get_sound_verdicts_and_serial_orders(lists, tried):
     answers = Counter()

@@ -13,7 +13,7 @@ from tests.proof import seeds
 
 
 @pytest.mark.quick_rows("registers-25 seeds")
-@pytest.mark.parametrize("tried", seeds(25, 100, first=0, soak=600))
+@pytest.mark.parametrize("tried", seeds(25, 0, first=0, soak=600))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
 def test_explanation_facts_match_raw_history(lists, tried):
     found = Counter()

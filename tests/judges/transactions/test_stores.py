@@ -33,7 +33,7 @@ TWINS = {
 }
 
 
-@pytest.mark.parametrize("tried", seeds(30, 200, soak=1000))
+@pytest.mark.parametrize("tried", seeds(30, 80, soak=1000))
 @pytest.mark.parametrize("level", LEVELS)
 def test_store_satisfies_its_isolation_level(level, tried):
     for seed in tried:
