@@ -24,6 +24,9 @@ every_protocol = pytest.mark.parametrize("key", ACTORS)
 every_builtin = pytest.mark.parametrize("key", builtin.systems())
 every_builtin_protocol = pytest.mark.parametrize("key", [key for key in builtin.systems() if key in ACTORS])
 
+CHECKED_WHOLE = {"architecture", "load_balancer", "paxos"} | (set(SYSTEMS) - set(builtin.systems()))
+"""One built-in system of each kernel, and the custom ones. The others have a test for each check, here or in this folder."""
+
 
 def digest(key, seed, stops=(), **config):
     """The digest of a run of a second that was stopped now and then."""
@@ -40,13 +43,20 @@ def found(key, *checks):
 
 
 @pytest.mark.proof
-@every_system
+@pytest.mark.parametrize("key", [key if key in CHECKED_WHOLE else pytest.param(key, marks=pytest.mark.soak) for key in SYSTEMS])
 def test_check_system_finds_nothing(key):
     """With the default scenario and few seeds. Other processes take seconds to start, so only Paxos is run in them."""
     names = [check.name for check in CHECKS if check.name != "hash-order" or key == "paxos"]
     report = check_system(key, {}, seeds=None if key not in builtin.systems() else 2, only=names)
     assert [str(finding) for finding in report.findings] == []
     assert key not in ACTORS or {check.name for check in report.checks if check.skipped} <= {"planted-bugs", "coverage"}
+
+
+@pytest.mark.proof
+@every_system
+def test_the_source_is_pure_and_its_nodes_are_isolated(key):
+    report = check_system(key, {}, only=["purity", "isolation"])
+    assert [str(finding) for finding in report.findings] == []
 
 
 # Determinism

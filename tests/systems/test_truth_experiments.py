@@ -56,12 +56,6 @@ def test_mm1_at_three_loads():
 
 
 @pytest.mark.proof
-def test_ten_slots_of_one_queue():
-    _plan, cells = grid(scenario(config(8.0, [{"count": 1, "slots": 10}]), 50_000), axes=[axis("servers.0.slots", 10)])
-    hold(cells[0], mean=(1.20459, 0.005))
-
-
-@pytest.mark.proof
 def test_erlang_b_does_not_depend_on_the_service_law():
     base = scenario(config(10.0, [{"count": 1, "slots": 10, "queue_limit": 0}]), 20_000)
     _plan, cells = grid(base, axes=[axis("service", EXPONENTIAL, CONSTANT, HYPEREXPONENTIAL)])
@@ -81,27 +75,6 @@ def test_one_queue_of_any_law_in_turn_and_shared():
         hold(cell, mean=(truth, 0.04))
 
 
-@pytest.mark.proof
-def test_round_robin_over_two_servers():
-    _plan, cells = grid(scenario(config(1.6, [{"count": 2}]), 200_000), axes=[axis("strategy", {"name": "round_robin"})])
-    hold(cells[0], mean=(3.84398, 0.01))
-
-
-@pytest.mark.proof
-def test_two_different_choices_of_a_hundred():
-    _plan, cells = grid(scenario(config(90.0, [{"count": 100}]), 3_000), axes=[axis("strategy", TWO_DIFFERENT)])
-    hold(cells[0], mean=(2.646, 0.01))
-
-
-@pytest.mark.proof
-def test_two_different_choices_of_sixteen_round_robin_and_the_shortest_queue():
-    base = scenario(config(14.4, [{"count": 16}]), 40_000)
-    _plan, cells = grid(base, axes=[axis("strategy", TWO_DIFFERENT, {"name": "round_robin"}, {"name": "least_connections", "tie": "random"})])
-    hold(cells[0], mean=(2.829, 0.02), p99=(9.695, 0.02))
-    hold(cells[1], mean=(5.480, 0.03), p99=(25.23, 0.04))
-    hold(cells[2], known=0.02, mean=(1.589, 0.01), p99=(6.67, 0.02))
-
-
 def test_one_of_ten_servers_is_five_times_slower():
     """60 % of the whole capacity: who does not look is unstable with every seed, who looks with none."""
     base = scenario(config(0.6 * 9.2, [{"count": 9}, {"count": 1, "speed": 0.2}]), 500)
@@ -112,6 +85,7 @@ def test_one_of_ten_servers_is_five_times_slower():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("100-100-8000")
 @pytest.mark.parametrize(("parts", "servers", "duration_s"), [(100, 100, 8_000), pytest.param(2000, 1000, 120, marks=pytest.mark.proof)])
 def test_the_slowest_of_many_parts(parts, servers, duration_s):
     """P(at least one is slow), each with 1 in 100 (1 in 10,000): 0.634 (0.1813). Slots for all, so that nothing waits."""

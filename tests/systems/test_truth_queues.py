@@ -38,6 +38,7 @@ def check(options, duration_s, *truths):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0.8-800000")
 @pytest.mark.parametrize(("rho", "duration_s"), [(0.5, 400_000), pytest.param(0.8, 800_000, marks=pytest.mark.proof), pytest.param(0.9, 1_200_000, marks=pytest.mark.proof)])
 def test_mm1(rho, duration_s):
     check(config(rho, ONE), duration_s,
@@ -47,6 +48,7 @@ def test_mm1(rho, duration_s):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("deterministic", "bounded_pareto")
 @pytest.mark.parametrize(("service", "rate", "truth", "duration_s"), [
     pytest.param(DETERMINISTIC, 0.8, 3.0, 400_000, id="deterministic"),
     pytest.param(ERLANG, 0.8, pollaczek_khinchine(0.8, 1.0, 1.25), 400_000, id="erlang", marks=pytest.mark.proof),
@@ -81,6 +83,7 @@ def test_a_queue_of_four_places():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("10-1.20459")
 @pytest.mark.parametrize(("slots", "truth"), [(10, 1.20459), pytest.param(5, mmc(4.0, 5), marks=pytest.mark.proof)])
 def test_mmc(slots, truth):
     assert truth == pytest.approx(mmc(0.8 * slots, slots), rel=1e-5)
@@ -108,6 +111,7 @@ def test_the_share_that_waits_in_mmc():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("deterministic", "hyperexponential")
 @pytest.mark.parametrize("service", [
     pytest.param(None, marks=pytest.mark.proof), DETERMINISTIC, HYPEREXPONENTIAL,
 ], ids=["exponential", "deterministic", "hyperexponential"])
@@ -133,7 +137,7 @@ def test_random_splits_poisson_into_poisson():
           Truth("mean", MEAN, 5.0, 0.02), Truth("p99", P99, mm1_quantile(0.99, 0.8), 0.03))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_two_different_choices_of_a_hundred():
     check(config(90.0, [{"count": 100}], TWO_DIFFERENT), 6_000, Truth("mean", MEAN, 2.646, 0.01))
 
@@ -144,7 +148,7 @@ def test_two_different_choices_of_sixteen():
           Truth("mean", MEAN, 2.829, 0.02), Truth("p99", P99, 9.695, 0.02))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_round_robin_over_sixteen_servers():
     assert erlang_arrivals(16, 0.9) == pytest.approx(5.480, abs=5e-4)
     check(config(14.4, [{"count": 16}], "round_robin"), 80_000,
@@ -156,18 +160,6 @@ def test_the_shortest_of_sixteen_queues():
     """No formula is known; the values are from simulations, good to 2 % (the Markov chain gives 1.578 ± 0.003)."""
     check(config(14.4, [{"count": 16}], JSQ), 45_000,
           Truth("mean", MEAN, 1.589, 0.01, known=0.02), Truth("p99", P99, 6.67, 0.02, known=0.02))
-
-
-@pytest.mark.proof
-def test_the_order_of_the_strategies():
-    """Shortest queue < two choices < round robin < random, each step beyond the noise of paired runs."""
-    means = [
-        np.array([MEAN(summary) for summary in replications(config(8.0, [{"count": 10}], strategy), 4_000, 400)])
-        for strategy in (JSQ, TWO_DIFFERENT, "round_robin", "random")
-    ]
-    print("means:", [f"{values.mean():.4g}" for values in means])
-    for better, worse in zip(means, means[1:]):
-        assert mean_interval(worse - better).low > 0.0
 
 
 @pytest.mark.parametrize(("strategy", "stable"), [

@@ -6,7 +6,7 @@ import pytest
 
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.raft.bench import built
 
 
@@ -21,7 +21,7 @@ def agrees(undisputed: int, seeds: int, theory: float) -> bool:
 
 
 @pytest.mark.proof_rows("seeds 1-400")
-@pytest.mark.parametrize("chosen", seeds(80, 400))
+@pytest.mark.parametrize("chosen", [*seeds(80, 0), *fixed_soak_seeds(400)])
 def test_four_timers_through_simulate(chosen):
     """(4, 15 ms, 150 ms) .6561: five servers, of which one is down. In 301 ms no timer can go off twice."""
     document = parse({"format": "distviz-scenario/1", "system": "raft", "duration_s": 0.301, "config": config(5, 15),
@@ -36,6 +36,7 @@ def test_four_timers_through_simulate(chosen):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("4-15", "3-40")
 @pytest.mark.parametrize(("timers", "delay_ms"), [
     (4, 15), pytest.param(2, 15, marks=pytest.mark.proof), (3, 40), pytest.param(5, 3, marks=pytest.mark.proof),
     pytest.param(9, 10, marks=pytest.mark.proof)])

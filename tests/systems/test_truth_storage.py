@@ -172,6 +172,7 @@ def test_an_available_design_answers_everything_shows_stale_reads_and_is_equal_o
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("3-0.99-60000-0.3")
 @pytest.mark.parametrize(("replicas", "up", "seconds", "tolerance"), [(3, 0.99, 60_000, 0.3), pytest.param(5, 0.99, 80_000, 0.8, marks=pytest.mark.proof)])
 def test_a_majority_is_up_as_often_as_the_binomial_law_says(replicas, up, seconds, tolerance):
     """2 of 3 at .99: .999702; 3 of 5: .99999015. What is compared is the share in which it is not up, with half-widths

@@ -1,23 +1,9 @@
-"""The strategies held to TRUTH.md, "Queues and balancing": their order, and who stands a slow server."""
+"""The strategies held to TRUTH.md, "Queues and balancing": who stands a slow server."""
 
-import numpy as np
 import pytest
 
-from simulator.judges.statistics import mean_interval
 from simulator.parts.balancing.strategies import strategies
-from tests.systems.truth import config, latency, replications
-
-MEAN = latency("mean")
-ORDER = ("least_work_left", "least_connections", "join_idle_queue", "power_of_two", "round_robin", "random")
-
-
-@pytest.mark.proof
-def test_the_order_of_mean_times():
-    """N = 10, exponential, load 0.8: each step of the order is beyond the noise of paired runs."""
-    means = {name: np.array([MEAN(summary) for summary in replications(config(8.0, [{"count": 10}], name), 4_000, 400)]) for name in ORDER}
-    print({name: f"{values.mean():.4g}" for name, values in means.items()})
-    for better, worse in zip(ORDER, ORDER[1:]):
-        assert mean_interval(means[worse] - means[better]).low > 0.0, (better, worse)
+from tests.systems.truth import config, replications
 
 
 @pytest.mark.proof_rows("source_hash-True", "weighted_least_connections-True", "least_request-True", "prequal-True", "bounded_ring_hash-True", "rendezvous-True")

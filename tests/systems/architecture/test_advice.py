@@ -44,7 +44,7 @@ def regret(seed):
     return max(gain for name, gain in gains.items() if name != found["bottleneck"]) - gains[found["bottleneck"]]
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(15), *fixed_soak_seeds(150, pieces=5)])
+@pytest.mark.parametrize("some", [*proof_seeds(5), *fixed_soak_seeds(150, pieces=5)])
 def test_doubling_the_bottleneck_helps_most(some):
     regrets = {seed: found for seed in some if (found := regret(seed)) is not None}
     assert len(regrets) > len(some) / 2

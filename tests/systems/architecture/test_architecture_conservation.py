@@ -129,7 +129,7 @@ def resumed(rows, queue, deliveries):
     return sum(0 < (responses.get(row["request"]) or 0) < (row["left_ns"] or 0) for row in deliveries)
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(3), *soak_seeds(12)])
+@pytest.mark.parametrize("some", [*proof_seeds(1), *soak_seeds(12)])
 @pytest.mark.parametrize("name", DIAGRAMS)
 def test_summary_matches_calls_under_faults(name, some):
     parts = Config.model_validate(DIAGRAMS[name]()).parts

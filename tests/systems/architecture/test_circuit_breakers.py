@@ -8,6 +8,7 @@ import pytest
 
 from simulator.engine.clock import MS, S
 from simulator.systems.architecture.kernel.enums import BreakerState
+from tests.proof import single_seeds
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.observed import observed
 
@@ -50,7 +51,7 @@ class Reference:
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", single_seeds(3, soak=11))
 def test_every_attempt_and_sample_agrees_with_a_replay(seed):
     rng = random.Random(seed)
     options = {

@@ -166,7 +166,7 @@ def recount_throughout(run, seconds, actions=()):
         recount(go(run, tick / 20, *[action for action in actions if action[0] == tick / 20]))
 
 
-@pytest.mark.parametrize("some", [*seeds(1, 4), *fixed_soak_seeds(12)])
+@pytest.mark.parametrize("some", [*seeds(1, 2), *fixed_soak_seeds(12)])
 def test_no_connection_leaks_in_faults_deploys_and_scaling(some):
     reached = Counter()
     for seed in some:
@@ -181,13 +181,13 @@ def test_no_connection_leaks_in_faults_deploys_and_scaling(some):
     assert all(reached.values())
 
 
-@pytest.mark.parametrize("some", [*seeds(2, 10), *soak_seeds(40, pieces=2)])
+@pytest.mark.parametrize("some", [*seeds(2, 4), *soak_seeds(40, pieces=2)])
 def test_no_connection_leaks_in_a_random_diagram_under_faults(some):
     for seed in some:
         recount_throughout(built(diagram_with_limits(seed) | {"nemesis": ROUGH | {"rate_per_s": 3.0}}, seed, 8, keep=False), 4)
 
 
-@pytest.mark.parametrize("some", seeds(4, 40))
+@pytest.mark.parametrize("some", seeds(4, 12, soak=40))
 def test_critical_paths_add_up_to_the_latencies(some):
     for seed in some:
         run = built(diagram_with_limits(seed), seed, 2, keep=False)

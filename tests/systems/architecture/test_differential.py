@@ -17,13 +17,13 @@ from tests.systems.architecture.simpy_model import HIT, Model
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(50), *fixed_soak_seeds(200, pieces=4)])
+@pytest.mark.parametrize("some", [*proof_seeds(20), *fixed_soak_seeds(200, pieces=4)])
 def test_deterministic_diagram_matches_simpy_exactly(some):
     assert {seed: found for seed in some if (found := exact_differences(diagram(seed, exact=True)))} == {}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", single_seeds(3, soak=18))
+@pytest.mark.parametrize("seed", single_seeds(1, soak=18))
 def test_random_diagram_matches_simpy_statistically(seed):
     assert statistical_differences(diagram(seed)) == {}
 
@@ -77,13 +77,14 @@ def test_the_statistical_comparison_finds_a_planted_bug(bug, seed):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1")
 @pytest.mark.parametrize("first", range(1, 61, 15))
 def test_deterministic_diagram_with_patterns_matches_simpy_exactly(first):
     assert {seed: found for seed in range(first, first + 15) if (found := exact_differences(diagram(seed, True, patterns=True)))} == {}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", single_seeds(2, soak=6))
+@pytest.mark.parametrize("seed", single_seeds(1, soak=6))
 def test_random_diagram_with_patterns_matches_simpy_statistically(seed):
     assert statistical_differences(diagram(seed, patterns=True), seconds=2) == {}
 
@@ -113,14 +114,14 @@ def test_the_exact_comparison_finds_a_planted_bug_in_a_pattern(bug):
 # Connection pools, time slices, deadlines that are not propagated, and the expiry of cache entries
 
 
-@pytest.mark.parametrize("some", [*seeds(6, 30), *fixed_soak_seeds(80, pieces=2)])
+@pytest.mark.parametrize("some", [*seeds(6, 12), *fixed_soak_seeds(80, pieces=2)])
 def test_deterministic_diagram_with_limits_matches_simpy_exactly(some):
     """A pool starts one call when another ends, so events can tie after all. Seed 88 is the first in which their order matters."""
     assert {seed: found for seed in some if (found := exact_differences(diagram_with_limits(seed, True), model=LimitsModel))} == {}
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", single_seeds(2, soak=8))
+@pytest.mark.parametrize("seed", single_seeds(1, soak=8))
 def test_random_diagram_with_limits_matches_simpy_statistically(seed):
     assert statistical_differences(diagram_with_limits(seed), model=LimitsModel, seconds=2) == {}
 

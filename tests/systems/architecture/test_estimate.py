@@ -2,6 +2,7 @@
 
 import pytest
 
+from simulator.engine.runtime import standstill
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.mistake import Mistake
@@ -121,7 +122,8 @@ def test_threat_with_zero_delay_runs(threat):
 
 
 @pytest.mark.proof
-def test_failing_compensation_without_backoff_raises_stall_error():
+def test_failing_compensation_without_backoff_raises_stall_error(monkeypatch):
+    monkeypatch.setattr(standstill, "MAX_RETRIES", 30_000)
     config = chain(2, lambda following: [{"do": "saga", "steps": [{"part": following, "undo": "get"}]}], 1, {"backoff_ms": 0})
     with pytest.raises(Mistake, match="Simulated time stalled at"):
         list(prepare(document(config)).segments())

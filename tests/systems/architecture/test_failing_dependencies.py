@@ -127,7 +127,7 @@ def test_failures_are_traced_to_their_origin(case):
     assert not found["served"] and found.get("failures") == sentence
 
 
-@pytest.mark.parametrize("some", seeds(2, 40))
+@pytest.mark.parametrize("some", seeds(2, 8, soak=40))
 def test_every_failed_request_and_dead_letter_has_one_origin(some):
     runs = [go(built(shop(nemesis=ROUGH), seed, 20, keep=False), 20).summary() for seed in some]
     failed = [found["operations"]["fail"] + found["queues"][0]["dead_letters"] for found in runs]
@@ -160,7 +160,7 @@ def with_a_slow_component(seed):
     return with_timeouts({"parts": parts, "links": [edge for edge in config["links"] if edge["source"] != name]}, dice), name
 
 
-@pytest.mark.parametrize("some", [*seeds(4, 40), *fixed_soak_seeds(200)])
+@pytest.mark.parametrize("some", [*seeds(4, 10), *fixed_soak_seeds(200)])
 def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
     planted = {seed: found for seed in some if (found := with_a_slow_component(seed))}
     named = {seed: summary(config, seconds=40)["bottleneck_details"] for seed, (config, _name) in planted.items()}
@@ -169,7 +169,7 @@ def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
     }
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(40), *fixed_soak_seeds(200)])
+@pytest.mark.parametrize("some", [*proof_seeds(10), *fixed_soak_seeds(200)])
 def test_overload_timeouts_are_not_diagnosed_as_slow_component(some):
     found = {seed: summary(with_timeouts(diagram(seed), random.Random(-seed)), seconds=20) for seed in some}
     assert any(result["outcomes"].get("timeout") for result in found.values())

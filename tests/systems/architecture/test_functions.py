@@ -32,6 +32,7 @@ def test_cold_start_rate_matches_simfaas_and_theory():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1-5-latest-0.1518", "1-5-youngest-0.1436")
 @pytest.mark.parametrize(
     ("rate_per_s", "keep_alive_s", "first", "cold"),
     [(1, 5, "youngest", 0.1436), (1, 5, "latest", 0.1518), (2, 3, "youngest", 0.1446), (2, 3, "latest", 0.1575)],

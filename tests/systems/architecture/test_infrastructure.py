@@ -77,7 +77,7 @@ def test_tens_of_thousands_of_calls_can_expire_at_once(cut):
     assert run.cells["free_rows"] == len(run.state.tasks)
 
 
-@pytest.mark.parametrize("tried", [*seeds(5, 50), *soak_seeds(1000, pieces=5)])
+@pytest.mark.parametrize("tried", [*seeds(5, 12), *soak_seeds(1000, pieces=5)])
 def test_invariants_hold_and_no_stream_leaks_under_faults(tried):
     for seed in tried:
         quiet = [(5, kind, "", {"factor": 0.0}) for kind in ("rate", "attack")]

@@ -14,7 +14,7 @@ def breaches(faulty, seed):
     return run.cluster.telling.breaches
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(50), *fixed_soak_seeds(1000, pieces=5)])
+@pytest.mark.parametrize("tried", [*proof_seeds(10), *fixed_soak_seeds(1000, pieces=5)])
 def test_invariants_hold_under_faults(tried):
     """The seeds are fixed, because a rare one violates read-your-writes: a slow cache miss stores a value older than a write."""
     assert [seed for seed in tried if breaches("none", seed)] == []
@@ -39,7 +39,7 @@ def test_idle_functions_do_not_accumulate_extra_burst_capacity(twin, broken):
     assert list(run.cluster.telling.breaches) == broken
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(1000, pieces=5)])
+@pytest.mark.parametrize("tried", [*proof_seeds(10), *soak_seeds(1000, pieces=5)])
 def test_function_invariants_hold_under_faults(tried):
     kinds = [*(more for _broken, more in OF_FUNCTIONS.values()), {"aim_share": 0.6, "wait_s": 1, "keep_alive_s": 1}]
     for seed in tried:

@@ -68,7 +68,7 @@ def comparison(seed):
     return ((details["component"], details["resource"], details["target"]), gains) if max(gains.values()) >= MATERIAL else None
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(12), *fixed_soak_seeds(100, pieces=4)])
+@pytest.mark.parametrize("some", [*proof_seeds(6), *fixed_soak_seeds(100, pieces=4)])
 def test_doubling_the_named_resource_helps_most(some):
     compared = {seed: found for seed in some if (found := comparison(seed))}
     assert len(compared) >= len(some) / 3

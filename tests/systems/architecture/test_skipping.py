@@ -28,12 +28,14 @@ def test_only_the_last_windows_before_it_get_figures(monkeypatch):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("fortress")
 @pytest.mark.parametrize("diagram", [shop, fortress])
 def test_under_random_faults(diagram):
     assert_same(document_of(diagram() | {"nemesis": ROUGH}, 10.5), [0, 14, 20, 21, 37, -1])
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("architecture-cold-starts", "architecture-rolling-deploy")
 @pytest.mark.parametrize("key", [key for key, document in builtin().items() if document.system == "architecture"])
 def test_in_every_built_in_scenario(key):
     assert_same(builtin()[key], [-22, -1])

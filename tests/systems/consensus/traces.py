@@ -10,7 +10,7 @@ from simulator.engine.rows import FATES
 from simulator.engine.tracing.field_diff import whole_changes
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
-from tests.proof import fixed_soak_seeds, proof_seeds
+from tests.proof import fixed_soak_seeds
 
 FAULTS = ["crash", "pause", "partition", "cut", "delay_link", "lose", "duplicate_link", "skew", "slow_disk"]
 NEMESIS = {"rate_per_s": 6, "mean_duration_ms": 300, "until_share": 0.9713, "spare": "nobody", "faults": FAULTS}
@@ -53,7 +53,7 @@ SETUPS = {
         for name in ("abd", "consensus_log", "sequential", "causal", "chain", "transactions")
     },
 }
-SEEDS = [pytest.param(range(1, 2), id="1 seed"), *proof_seeds(2, first=2), *fixed_soak_seeds(3, first=4)]
+SEEDS = [pytest.param(range(1, 2), id="1 seed"), *fixed_soak_seeds(5, first=2)]
 
 
 def setups(system: str = "") -> list[str]:

@@ -101,8 +101,11 @@ CLAIMS = {
 """One claim for each beat, in order; a final beat that only asks a question has none."""
 
 
+SCENARIOS = [key for key, scenario in builtin().items() if scenario.system == "edge"]
+
+
 @pytest.mark.quick_rows("edge-everyday", "edge-qos-2-forgot", "edge-roaming", "edge-two-sites-one-value", "edge-bug-to-find")
-@pytest.mark.parametrize("key", [key for key, scenario in builtin().items() if scenario.system == "edge"])
+@pytest.mark.parametrize("key", [pytest.param(key, marks=pytest.mark.soak) if key == "edge-ten-thousand" else key for key in SCENARIOS])
 def test_beat_claim_holds_at_its_time(key):
     beats, claims = builtin()[key].story("en"), CLAIMS[key.removeprefix("edge-")]
     assert len(claims) >= len(beats) - 1

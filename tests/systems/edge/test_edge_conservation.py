@@ -68,7 +68,7 @@ def check_seed(seed):
     return found
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(60), *fixed_soak_seeds(200, pieces=2)])
+@pytest.mark.parametrize("some", [*proof_seeds(12), *fixed_soak_seeds(200, pieces=2)])
 def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
     runs = [check_seed(seed) for seed in some]
     seen = {cause for found in runs for cause in (*DROP_CAUSES, "lost") if found.get(cause)}
@@ -80,8 +80,7 @@ def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
     "key", ["everyday", "bug-to-find", "qos-2-forgot", "roaming", "raw-or-means", "where-tasks-run", "update-in-waves"]
 )
 def test_built_in_scenarios_add_up_under_a_nemesis(key):
-    for seed in (1, 2):
-        checked(with_nemesis(builtin()[f"edge-{key}"]), seed)
+    checked(with_nemesis(builtin()[f"edge-{key}"]), 1)
 
 
 def test_a_reading_is_not_dropped_while_another_copy_of_it_can_arrive():

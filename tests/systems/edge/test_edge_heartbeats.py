@@ -88,7 +88,7 @@ def hunted(seed):
     )
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(50), *fixed_soak_seeds(300)])
+@pytest.mark.parametrize("some", [*proof_seeds(15), *fixed_soak_seeds(300)])
 def test_skipped_pings_give_the_same_history_under_a_nemesis(some):
     found = {seed: differences(hunted(seed)) for seed in some}
     assert [seed for seed, (different, _saved) in found.items() if different] == []

@@ -8,7 +8,7 @@ from tests.systems.edge.running import AT_ONCE, ONE, laid, outage, packets, summ
 
 pytestmark = pytest.mark.slow
 
-proof = pytest.mark.proof
+soak = pytest.mark.soak
 
 # One packet is lost, and the connection breaks
 
@@ -48,6 +48,7 @@ def test_delivery_count_after_a_lost_packet(qos, kind, forgets, deliveries):
 # Random packet loss
 
 
+@pytest.mark.soak_except("1-0.2-100-0.06", "2-0.2-100-0.06", "2-0.3-1500-0.01")
 @pytest.mark.parametrize(
     ("loss", "readings", "within"),
     [(0.2, 100, 0.06), *(pytest.param(loss, 1500, 0.01, marks=pytest.mark.proof) for loss in (0.1, 0.3, 0.2))],
@@ -93,7 +94,7 @@ def forwarded(per_s: float, size: int, off_s: float, rate_kb_s: float, spool: in
 @pytest.mark.proof
 @pytest.mark.parametrize(
     ("per_s", "size", "off_s", "rate_kb_s", "spool", "full_s", "kept", "lost", "drained_s"),
-    [(2, 500, 500, 3, 200_000, 200, 400, 600, 100), pytest.param(5, 1000, 3600, 20, 2_621_440, 524.2, 2621, 15_379, 174.7, marks=proof)],
+    [(2, 500, 500, 3, 200_000, 200, 400, 600, 100), pytest.param(5, 1000, 3600, 20, 2_621_440, 524.2, 2621, 15_379, 174.7, marks=soak)],
 )
 def test_spool_fills_drops_overflow_and_drains_at_spare_uplink_rate(per_s, size, off_s, rate_kb_s, spool, full_s, kept, lost, drained_s):
     found = forwarded(per_s, size, off_s, rate_kb_s, spool)
@@ -105,7 +106,7 @@ def test_spool_fills_drops_overflow_and_drains_at_spare_uplink_rate(per_s, size,
 @pytest.mark.proof
 @pytest.mark.parametrize(
     ("per_s", "size", "off_s", "rate_kb_s", "kept", "drained_s"),
-    [(2, 100, 300, 0.3, 600, 600), pytest.param(10, 100, 1800, 1.5, 18_000, 3600, marks=proof)],
+    [(2, 100, 300, 0.3, 600, 600), pytest.param(10, 100, 1800, 1.5, 18_000, 3600, marks=soak)],
 )
 def test_a_spool_that_is_large_enough_loses_nothing(per_s, size, off_s, rate_kb_s, kept, drained_s):
     found = forwarded(per_s, size, off_s, rate_kb_s)
@@ -134,7 +135,7 @@ def storm(devices: int, per_s: float, give_up_s: float, within_s: float, duratio
     )
 
 
-STORMS = [(500, 20, 5, 30), pytest.param(10_000, 200, 10, 60, marks=proof)]
+STORMS = [(500, 20, 5, 30), pytest.param(10_000, 200, 10, 60, marks=soak)]
 
 
 @pytest.mark.proof
@@ -184,7 +185,7 @@ def test_measured_placement_matches_rule(mcycles, data_kb, place, ms):
 # Raw or aggregated readings
 
 
-@pytest.mark.parametrize(("sensors", "size", "summary_s"), [(10, 50, 10), pytest.param(100, 200, 60, marks=proof)])
+@pytest.mark.parametrize(("sensors", "size", "summary_s"), [(10, 50, 10), pytest.param(100, 200, 60, marks=soak)])
 def test_aggregation_sends_one_mean_per_sensor_and_window(sensors, size, summary_s):
     config = laid(
         AT_ONCE, {"devices": {"count": sensors, "nodes": 5}, "sites": {"count": 1}, "readings": {"every_s": 1, "size_bytes": size}}

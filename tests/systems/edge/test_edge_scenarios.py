@@ -78,7 +78,7 @@ def test_staged_rollout_spares_most_devices():
     assert (at_once["ever_broken"], at_once["an_update_is_done"]) == (115, 170)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_ten_thousand_meters_lose_nothing_unless_the_site_crashes():
     found = lane("ten-thousand")
     assert (found["connected"], found["made"], found["arrived"]) == (10_000, 20_000, 20_000)

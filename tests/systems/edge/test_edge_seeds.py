@@ -8,7 +8,7 @@ from tests.proof import fixed_soak_seeds, proof_seeds, seeds
 from tests.systems.edge.running import UPDATE, document, drawn, laid, numbers, rough
 
 
-@pytest.mark.parametrize("numbers_of_seeds", [*proof_seeds(60), *fixed_soak_seeds(1000, pieces=5)])
+@pytest.mark.parametrize("numbers_of_seeds", [*proof_seeds(12), *fixed_soak_seeds(1000, pieces=5)])
 def test_invariants_hold_under_faults_and_system_recovers(numbers_of_seeds):
     """Devices roam in half of the runs. The other runs end with all devices connected, no readings queued and the rollout done."""
     for seed in numbers_of_seeds:
@@ -22,7 +22,7 @@ def test_invariants_hold_under_faults_and_system_recovers(numbers_of_seeds):
             assert update is None or update.phase == "done", seed  # None: the cloud was down at the time, or has lost its disk
 
 
-@pytest.mark.parametrize("numbers_of_seeds", [*seeds(5, 40), *fixed_soak_seeds(300)])
+@pytest.mark.parametrize("numbers_of_seeds", [*seeds(5, 12), *fixed_soak_seeds(300)])
 def test_qos_2_with_persistence_delivers_to_region_exactly_once(numbers_of_seeds):
     config = laid(
         rough([fault for fault in PALETTE if fault != "restart_wiped"]),
@@ -44,7 +44,7 @@ def test_qos_2_with_persistence_delivers_to_region_exactly_once(numbers_of_seeds
 
 
 @pytest.mark.parametrize("winner", ["later_time", "version_vector", "cloud"])
-@pytest.mark.parametrize("numbers_of_seeds", [*seeds(3, 20), *fixed_soak_seeds(100)])
+@pytest.mark.parametrize("numbers_of_seeds", [*seeds(3, 6), *fixed_soak_seeds(100)])
 def test_shared_value_converges(winner, numbers_of_seeds):
     config = laid(
         rough(("crash", "pause", "cut", "isolate", "lose", "skew")),

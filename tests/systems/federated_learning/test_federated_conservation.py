@@ -37,7 +37,7 @@ def check(scenario):
     return found
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(24), *soak_seeds(120)])
+@pytest.mark.parametrize("some", [*proof_seeds(10), *soak_seeds(120)])
 def test_outcomes_always_sum_to_selections_under_faults(some):
     runs = [check(document(ROUGH | KINDS[seed % len(KINDS)], 6, seed=seed)) for seed in some]
     assert all(any(found[outcome] for found in runs) for outcome in OUTCOMES)

@@ -9,6 +9,7 @@ from statistics import fmean
 
 import pytest
 
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.federated_learning.learning import summary
 
 pytestmark = pytest.mark.proof
@@ -30,7 +31,6 @@ CURVES = {
         ((0.193, 0.10), (0.620, 0.06), (0.927, 0.01), (0.950, 0.01)),
     ),
 }
-ONE_PER_ALGORITHM = ("FedSGD", "2 of 20", "2 of 20, FedProx", "5 of 20, SCAFFOLD")
 ATTACKED = [
     (2, "mean", 0.12),
     pytest.param(2, "median", 0.918, marks=pytest.mark.soak),
@@ -51,18 +51,22 @@ def holds(name: str, rounds: int) -> None:
             assert fmean(run[f"accuracy_{number}"] for run in runs) == pytest.approx(mean, abs=3 * deviation / 10**0.5), number
 
 
-@pytest.mark.parametrize("name", [name for name in CURVES if name not in ONE_PER_ALGORITHM])
-def test_five_rounds_match_reference(name):
-    holds(name, 5)
+@pytest.mark.parametrize(
+    ("name", "rounds"), [("FedSGD", 5), ("equal", 1), ("2 of 20", 5), ("2 of 20, FedProx", 5), ("5 of 20, SCAFFOLD", 20)]
+)
+def test_first_rounds_match_reference(name, rounds):
+    holds(name, rounds)
 
 
-@pytest.mark.parametrize("name", [name if name in ONE_PER_ALGORITHM else pytest.param(name, marks=pytest.mark.soak) for name in CURVES])
+@pytest.mark.soak
+@pytest.mark.parametrize("name", CURVES)
 def test_fifty_rounds_match_reference(name):
     holds(name, 50)
 
 
+@pytest.mark.parametrize("tried", [*proof_seeds(2, first=0), *fixed_soak_seeds(10, first=0)])
 @pytest.mark.parametrize(("attackers", "aggregator", "wanted"), ATTACKED)
-def test_ten_rounds_with_poisoning_match_reference(attackers, aggregator, wanted):
+def test_ten_rounds_with_poisoning_match_reference(attackers, aggregator, wanted, tried):
     config = {"rounds": 10, "aggregator": aggregator, "malicious": attackers, "attack": {"attackers": attackers}}
-    found = fmean(summary(config, 12, seed=seed)["accuracy"] for seed in range(10))
+    found = fmean(summary(config, 12, seed=seed)["accuracy"] for seed in tried)
     assert found == pytest.approx(wanted, abs=0.02 if aggregator in ("mean", "krum") else 0.01)

@@ -79,7 +79,7 @@ def check_sample(story, sample, done, noisy):
         assert sample["answers"] == rows[-1][2]
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(8), *fixed_soak_seeds(30)])
+@pytest.mark.parametrize("some", [*proof_seeds(3), *fixed_soak_seeds(30)])
 def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
     for seed in some:
         check(seed)

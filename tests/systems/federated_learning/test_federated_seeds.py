@@ -31,7 +31,7 @@ ROUGH = {
 }
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(12), *soak_seeds(200)])
+@pytest.mark.parametrize("some", [*proof_seeds(3), *soak_seeds(200)])
 @pytest.mark.parametrize("kind", KINDS)
 def test_training_completes_and_invariants_hold_under_faults(kind, some):
     for seed in some:

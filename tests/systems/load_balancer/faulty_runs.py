@@ -12,7 +12,7 @@ from tests.proof import seeds, soak_seeds
 from tests.systems.load_balancer.twins import STRATEGIES, balancer, do, drawn_actions, drawn_options
 
 DURATION_NS = 1500 * MS
-SEEDS = [*seeds(8, 40), *soak_seeds(200, pieces=2)]
+SEEDS = [*seeds(8, 0), *soak_seeds(200, pieces=2)]
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,7 @@ from simulator.importers.logs import Recording
 from simulator.parts.load.laws import InputMissing
 from simulator.systems.load_balancer.kernel import lean
 from simulator.systems.load_balancer.replicate import replicate
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.load_balancer.twins import balancer, compare, drawn_actions, drawn_options, requests
 
 KEY = "0" * 16
@@ -88,11 +89,11 @@ def test_endpoint_can_have_dedicated_servers() -> None:
     assert {(row["kind"], row["server"]) for row in requests(run)} == {(0, 3), (0, 4), (1, 0), (1, 1), (1, 2)}
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("tried", [*proof_seeds(1, first=0), *fixed_soak_seeds(4, first=0)])
 @pytest.mark.parametrize("strategy", ["power_of_two", "round_robin", "least_connections", "join_idle_queue"])
-def test_kernel_and_oracle_agree_on_endpoints(strategy: str) -> None:
+def test_kernel_and_oracle_agree_on_endpoints(strategy: str, tried: range) -> None:
     draw, made = random.Random(f"endpoints {strategy}"), recording()
-    for seed in range(4):
+    for seed in tried:
         options = (
             drawn_options(draw, {"name": strategy})
             | REPLAY

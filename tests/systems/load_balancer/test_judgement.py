@@ -37,7 +37,7 @@ def test_run_rejecting_most_requests_is_stable_but_not_served():
     assert (summary["stable"], summary["served"]) == (True, False) and "failed; the limit is" in summary["service"]
 
 
-@pytest.mark.parametrize("tried", seeds(3, 100))
+@pytest.mark.parametrize("tried", seeds(3, 20))
 def test_long_requests_without_queueing_are_served(tried):
     for seed in tried:
         summary = outcome(scenario(LONG, 60), seed)
@@ -56,7 +56,7 @@ def test_counting_in_service_as_queued_is_caught(monkeypatch):
     assert any(not outcome(scenario(LONG, 60), seed)["stable"] for seed in range(1, 4))
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(10), *fixed_soak_seeds(60)])
+@pytest.mark.parametrize("tried", [*proof_seeds(3), *fixed_soak_seeds(60)])
 @pytest.mark.parametrize(
     "more",
     [

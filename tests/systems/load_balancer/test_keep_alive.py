@@ -121,7 +121,7 @@ def test_the_pools_are_bounded():
         Config.model_validate(setup(keep_alive={"pool_size": 1024}, balancers={"count": 5}))
 
 
-@pytest.mark.parametrize("tried", [*seeds(4, 10), *fixed_soak_seeds(40)])
+@pytest.mark.parametrize("tried", [*seeds(4, 0), *fixed_soak_seeds(40)])
 def test_kernel_and_oracle_agree(tried):
     seen = 0
     for seed in tried:

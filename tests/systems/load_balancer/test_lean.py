@@ -51,7 +51,7 @@ def story(options: dict[str, Any], actions: list[Action]) -> tuple[Any, ...]:
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_lean_kernel_matches_oracle_and_full_kernel(strategy: str, monkeypatch: pytest.MonkeyPatch) -> None:
     draw = random.Random(f"lean {strategy}")
-    for seed in range(3):
+    for seed in range(2):
         options, actions = drawn(draw, strategy), drawn_actions(draw, S, 12)
         assert lean.select_rules(balancer(options, S).state)[0]
         assert compare(options, seed, actions, S) > 20

@@ -20,7 +20,7 @@ LINE = {"arrivals": {"law": "deterministic", "rate_per_s": 100}, "service": {"la
 @pytest.mark.proof
 def test_what_was_sent_is_done_failed_or_in_the_system_at_every_sample():
     draw = random.Random("conservation")
-    for strategy in STRATEGIES[::8]:
+    for strategy in STRATEGIES[::20]:
         duration = 2 * S
         run = balancer(drawn_options(draw, strategy), duration)
         waiting = [action for action in drawn_actions(draw, duration, 15) if action.at_ns % (100 * MS)]  # a sample is taken before them

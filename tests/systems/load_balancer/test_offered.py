@@ -30,7 +30,7 @@ def said(options: dict, duration_s: float = SHORT_S) -> str | None:
 
 
 @pytest.mark.quick_rows("random-1 seeds", "power_of_two-1 seeds", "least_connections-1 seeds", "smooth_weighted_round_robin-1 seeds")
-@pytest.mark.parametrize("tried", seeds(1, 10))
+@pytest.mark.parametrize("tried", seeds(1, 3))
 @pytest.mark.parametrize("strategy", ["random", "power_of_two", "least_connections", "least_work_left", "smooth_weighted_round_robin"])
 def test_five_percent_too_much_is_seen_in_every_short_run(strategy, tried):
     """20 s of 10 requests/s, of which the judge of the backlogs sees almost nothing."""
@@ -40,7 +40,7 @@ def test_five_percent_too_much_is_seen_in_every_short_run(strategy, tried):
         assert "105 % of the servers' capacity" in summary["stability"]
 
 
-@pytest.mark.parametrize("tried", seeds(1, 10))
+@pytest.mark.parametrize("tried", seeds(1, 3))
 @pytest.mark.parametrize("strategy", ["random", "round_robin"])
 def test_the_slow_server_of_ten_is_named_in_every_short_run(strategy, tried):
     for seed in tried:

@@ -14,7 +14,7 @@ from tests.systems.load_balancer.twins import (
 
 
 @pytest.mark.quick_rows("sticky_cookie-random-1 seeds")
-@pytest.mark.parametrize("tried", [pytest.param(range(1, 2), id="1 seeds"), *proof_seeds(2, first=2), *soak_seeds(20)])
+@pytest.mark.parametrize("tried", [pytest.param(range(1, 2), id="1 seeds"), *soak_seeds(20)])
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_kernel_and_oracle_agree_whatever_happens(strategy, tried):
     over = 0
@@ -44,6 +44,7 @@ def test_kernel_and_oracle_agree_on_what_servers_know_that_share_behind_a_cache(
 POOLS = ({"connections": 1}, {"connections": 2, "pending": 3}, {"connections": 5, "pending": 0})
 
 
+@pytest.mark.soak_except("1-anycast-seeds 0-1", "2-3-in_turn-seeds 0-1", "5-0-dns-seeds 0-1")
 @pytest.mark.parametrize("tried", [*proof_seeds(2, first=0), *fixed_soak_seeds(9, first=0)])
 @pytest.mark.parametrize("placement", ["dns", "anycast", "in_turn"])
 @pytest.mark.parametrize("pool", POOLS, ids=lambda pool: "-".join(map(str, pool.values())))
@@ -103,7 +104,7 @@ def sliced(options, actions, duration_ns, slices):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("strategies", [STRATEGIES[::12], pytest.param(STRATEGIES, marks=pytest.mark.proof)], ids=["some", "all"])
+@pytest.mark.parametrize("strategies", [STRATEGIES[::12], pytest.param(STRATEGIES, marks=pytest.mark.soak)], ids=["some", "all"])
 def test_it_does_not_matter_how_a_run_is_sliced(strategies):
     draw = random.Random("slices")
     for strategy in strategies:

@@ -26,7 +26,7 @@ def branch(document, kind, target):
     return payloads, playing.summary(), playing.timeline(), measure_effect(document, document.seed, journal, {})
 
 
-@pytest.mark.quick_rows("0", "1", "2")
+@pytest.mark.soak_except("0", "1", "2")
 @pytest.mark.parametrize("seed", range(12))
 def test_results_equal_those_of_single_samples(monkeypatch, seed):
     config = drawn_options(random.Random(seed), STRATEGIES[0])

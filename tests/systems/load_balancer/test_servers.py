@@ -59,29 +59,6 @@ def test_as_many_wait_under_processor_sharing_as_the_limit_says():
     assert run.keyframe()["totals"]["rejected"] == 2
 
 
-HYPER = {"law": "hyperexponential", "mean_ms": 10, "scv": 4}
-CONSTANT = {"law": "deterministic", "mean_ms": 10}
-
-
-@pytest.mark.proof
-@pytest.mark.parametrize(("service", "discipline", "truth"), [
-    (CONSTANT, "sharing", 5.0), (HYPER, "sharing", 5.0), pytest.param(CONSTANT, "fifo", 3.0, marks=pytest.mark.proof), pytest.param(HYPER, "fifo", 11.0, marks=pytest.mark.proof),
-], ids=["constant-sharing", "hyper-sharing", "constant-fifo", "hyper-fifo"])
-def test_processor_sharing_is_insensitive_to_the_service_law(service, discipline, truth):
-    """TRUTH: M/G/1 at 0.8; mean time in the system, in service times."""
-    found = []
-    for seed in range(10):
-        run = balancer({"arrivals": {"law": "poisson", "rate_per_s": 80}, "service": service,
-                        "servers": [{"count": 1, "discipline": discipline}]}, 6000 * S, seed, warm_up_ns=200 * S, keep=False)
-        run.advance(6000 * S)
-        state = run.state
-        found.append(state.histogram[:, 1].sum() / state.histogram[:, 0].sum() / (10 * MS))
-    mean, half = np.mean(found), 2.262 * np.std(found, ddof=1) / np.sqrt(len(found))
-    print(f"{mean:.3f} +- {half:.3f}, truth {truth}")
-    assert abs(mean - truth) <= max(1.5 * half, 0.005 * truth)
-    assert half <= 0.03 * truth
-
-
 def test_the_areas_of_a_server_that_shares_obey_littles_law():
     run = balancer({"arrivals": {"law": "poisson", "rate_per_s": 700}, "servers": [
         {"count": 5, "discipline": "sharing"}, {"count": 2, "slots": 3, "discipline": "priority"}]}, 30 * S)

@@ -10,7 +10,7 @@ from simulator.scenarios.play import prepare
 from simulator.studies.hunt.search import with_nemesis
 from simulator.systems.map_reduce import attempts
 from simulator.systems.map_reduce.texts import GETTYSBURG
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.map_reduce.running import document, output, rough
 
 pytestmark = pytest.mark.slow
@@ -51,7 +51,7 @@ def test_conservation_in_scenario_and_hunt(key):
         assert_conserved(with_nemesis(builtin()[key]), seed)
 
 
-@pytest.mark.parametrize("some", seeds(2, 40))
+@pytest.mark.parametrize("some", [*seeds(2, 10), *fixed_soak_seeds(40)])
 @pytest.mark.parametrize("skipping", [False, True])
 def test_conservation_under_all_faults(skipping, some):
     config = rough(faults=tuple(PALETTE), rate_per_s=1)

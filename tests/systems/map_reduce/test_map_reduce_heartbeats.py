@@ -13,7 +13,7 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.studies.hunt.search import with_nemesis
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats
-from tests.proof import fixed_soak_seeds, proof_seeds, seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, seeds, single_seeds
 from tests.systems.map_reduce.running import AT_ONCE, QUICK, S, document, rough
 
 pytestmark = pytest.mark.slow
@@ -82,11 +82,10 @@ def test_elision_preserves_scenario(key):
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize("seed", single_seeds(1, soak=3))
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_elision_preserves_hunt(key):
-    scenario = builtin()[key]
-    for seed in range(1, 4):
-        assert_same(with_nemesis(scenario), seed)
+def test_elision_preserves_hunt(key, seed):
+    assert_same(with_nemesis(builtin()[key]), seed)
 
 
 @pytest.mark.proof
@@ -95,14 +94,14 @@ def test_elision_preserves_action_effects(setup):
     assert_same(document(QUICK | SETUPS[setup], 35, FAULTS), 1)
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(3), *fixed_soak_seeds(10)])
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(10)])
 @pytest.mark.parametrize("setup", SETUPS)
 def test_elision_preserves_runs_under_faults(setup, tried):
     for seed in tried:
         assert_same(document(rough(faults=tuple(PALETTE), rate_per_s=1) | SETUPS[setup], 20), seed)
 
 
-@pytest.mark.parametrize("some", seeds(1, 10))
+@pytest.mark.parametrize("some", seeds(1, 3))
 def test_elision_preserves_batched_shuffle(monkeypatch, some):
     monkeypatch.setattr(batched_shuffle, "MAX_PARTITIONS", 10)
     for seed in some:

@@ -23,7 +23,7 @@ def test_job_output_is_correct_under_all_faults():
     assert all(output(cluster) == whole(cluster) for cluster in done)
 
 
-@pytest.mark.parametrize("seeds", [*proof_seeds(40), *soak_seeds(1000, pieces=4)])
+@pytest.mark.parametrize("seeds", [*proof_seeds(8), *soak_seeds(1000, pieces=4)])
 @pytest.mark.parametrize("job", ["word_count", "inverted_index", "sort", "mean"])
 def test_invariants_hold_under_all_faults(job, seeds):
     for seed in seeds:

@@ -13,7 +13,7 @@ NEAR = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 5}, "loss": 
 NEMESIS = {"rate_per_s": 15, "mean_duration_ms": 100, "faults": EVERYTHING, "spare": "nobody"}
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(200, first=41), *fixed_soak_seeds(1000, first=41)])  # one seed in fifty fills a gap
+@pytest.mark.parametrize("tried", [*proof_seeds(100, first=41), *fixed_soak_seeds(1000, first=41)])  # one seed in fifty fills a gap
 def test_every_promise_is_kept_and_everything_comes_about(tried):
     config = QUICK | {"clients": 2, "think_ms": 40, "heartbeat_ms": 30}
     broken, reached = hunt("multi_paxos", tried, 1, network=NEAR, disk={"fsync_ms": 1}, nemesis=NEMESIS, **config)
@@ -23,7 +23,7 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
 
 
 @pytest.mark.quick_rows("shape2-5 seeds", "shape3-5 seeds")
-@pytest.mark.parametrize("tried", seeds(5, 25))
+@pytest.mark.parametrize("tried", [*seeds(5, 0), *fixed_soak_seeds(25)])
 @pytest.mark.parametrize("shape", [{"servers": 5}, {"servers": 4, "keys": 1}, {"servers": 1}, {"log_kept": 1, "disk": {"fsync_ms": 20}}])
 def test_every_shape_keeps_every_promise_and_goes_on_when_all_is_mended(shape, tried):
     config = {"network": NEAR, "nemesis": NEMESIS, **QUICK} | shape

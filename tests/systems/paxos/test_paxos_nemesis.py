@@ -21,11 +21,11 @@ def test_every_promise_is_kept_and_everything_comes_about(tried):
     assert set(reached) == {one.key for one in registered()["paxos"].actors.properties if not one.always}
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("tried", [*proof_seeds(20), *fixed_soak_seeds(100)])
 @pytest.mark.parametrize("shape", [
     {"together": True, "acceptors": 5}, {"acceptors": 4}, {"acceptors": 5, "promise_quorum": 4, "accept_quorum": 2},
     {"acceptors": 1}, {"learners": 0, "acceptors": 7, "proposers": 5, "clients": 5},
 ])
-def test_every_shape_keeps_every_promise(shape):
-    broken, reached = hunt("paxos", range(1, 101), 3, network=NETWORK, disk={"fsync_ms": 20}, nemesis=NEMESIS, **RESTLESS | shape)
-    assert broken == {} and reached["all_have_learned"] == 100
+def test_every_shape_keeps_every_promise(shape, tried):
+    broken, reached = hunt("paxos", tried, 3, network=NETWORK, disk={"fsync_ms": 20}, nemesis=NEMESIS, **RESTLESS | shape)
+    assert broken == {} and reached["all_have_learned"] == len(tried)

@@ -19,7 +19,7 @@ def run(config: dict, seed: int, span_ns: int):
     return protocol.cluster.telling
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(250)])
+@pytest.mark.parametrize("tried", [*proof_seeds(20), *soak_seeds(250)])
 @pytest.mark.parametrize("place", range(len(RIGHT)))
 def test_nothing_is_broken_and_everything_comes_about(place, tried):
     reached = set()
@@ -30,7 +30,7 @@ def test_nothing_is_broken_and_everything_comes_about(place, tried):
     everything = {one.key for one in registered()["raft"].actors.properties if not one.always}
     if "change_every_s" not in RIGHT[place]:
         everything -= {"membership_changed", "snapshot_installed"}
-    assert len(everything - reached) <= (len(tried) < 50), "one may be too rare for a few seeds"
+    assert everything - reached == set()
 
 
 @pytest.mark.quick_rows("counts_itself_twice")
@@ -40,7 +40,7 @@ def test_a_bad_twin_goes_on_after_its_breach(twin):
         run(TWINS[twin] | {"faulty": twin}, seed, TWIN_SPAN_NS)
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(3), *fixed_soak_seeds(10)])
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(10)])
 @pytest.mark.parametrize("config", RIGHT)
 def test_once_the_nemesis_is_over_the_cluster_answers_again(config, tried):
     """It is over after half of the time: in the last second every client is answered."""

@@ -74,8 +74,8 @@ def test_an_acknowledgement_waits_for_the_slowest_follower(followers, expected):
     assert half < 0.1 and abs(mean(means) - expected) <= max(1.5 * half, 0.005 * expected), (mean(means), half, expected)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize(("followers", "expected"), [(2, 5.296), pytest.param(4, 5.988, marks=pytest.mark.soak)])
+@pytest.mark.soak
+@pytest.mark.parametrize(("followers", "expected"), [(2, 5.296), (4, 5.988)])
 def test_ack_p99_matches_slowest_follower(followers, expected):
     tails = [waits_ms(followers, seed, 300)["p99"] for seed in range(10)]
     half = 2.262 * stdev(tails) / sqrt(10)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.replicated_log.logs import RESTLESS, SAFE, changed, metrics, played
 from tests.systems.replicated_log.recounting import assert_conserved
 
@@ -24,8 +24,7 @@ SETUPS = {
 }
 
 
-@pytest.mark.proof_rows("retention-seeds 1-10", "compaction-seeds 1-10", "two groups-seeds 1-10", "unclean-seeds 1-10")
-@pytest.mark.parametrize("tried", seeds(1, 10, pieces=1))
+@pytest.mark.parametrize("tried", [*seeds(1, 3), *fixed_soak_seeds(10)])
 @pytest.mark.parametrize("setup", SETUPS)
 def test_the_summary_adds_up_under_a_nemesis(setup, tried):
     config = changed(changed(RESTLESS, {"producers": {"between": {"law": "exponential", "minimum_ms": 0, "mean_ms": 60}}}), SETUPS[setup])

@@ -75,7 +75,7 @@ def test_elision_preserves_scenario_history(key):
 
 
 @pytest.mark.quick_rows("plain-1 seeds")
-@pytest.mark.parametrize("tried", [*seeds(1, 5, first=21), *fixed_soak_seeds(20, first=21, pieces=2)])
+@pytest.mark.parametrize("tried", [*seeds(1, 0, first=21), *fixed_soak_seeds(20, first=21, pieces=2)])
 @pytest.mark.parametrize("setup", SETUPS)
 def test_elision_is_exact_under_faults(setup, tried):
     for seed in tried:

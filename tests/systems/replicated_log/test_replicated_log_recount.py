@@ -4,7 +4,7 @@ from math import isnan
 
 import pytest
 
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.replicated_log.logs import RESTLESS, changed, scenario
 from tests.systems.replicated_log.recounting import Recount, assert_conserved
 
@@ -110,7 +110,7 @@ def test_lag_drain_time_estimate_is_accurate():
     assert recount.figures["lag_worked_off"] == (gone_ns - peak_ns) / 1e9 and 40e9 < gone_ns < 43e9
 
 
-@pytest.mark.parametrize("tried", proof_seeds(4))
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(4)])
 @pytest.mark.parametrize("protocol", ["none", "consumer"])
 def test_the_recount_agrees_under_a_nemesis(protocol, tried):
     config = changed(

@@ -30,7 +30,7 @@ def struck(protocol) -> set[str]:
     return kinds
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(100), *fixed_soak_seeds(250)])
+@pytest.mark.parametrize("tried", [*proof_seeds(30), *fixed_soak_seeds(250)])
 @pytest.mark.parametrize("design", STRONG)
 def test_no_history_of_a_strong_design_is_rejected(design, tried):
     """Messages are lost in nearly all of them (98 of 100); a crash and a cut network come together in more than six of ten."""
@@ -55,7 +55,7 @@ def lost(protocol) -> int:
     return totals(protocol.cluster)["lost"]
 
 
-@pytest.mark.parametrize("tried", seeds(8, 60))
+@pytest.mark.parametrize("tried", [*seeds(8, 20), *fixed_soak_seeds(60)])
 @pytest.mark.parametrize(("design", "promised"), [("sequential", "sequential"), ("causal", "causal")])
 def test_weaker_designs_keep_what_they_promise_whatever_replica_a_session_asks(design, promised, tried):
     for seed in tried:
@@ -64,8 +64,7 @@ def test_weaker_designs_keep_what_they_promise_whatever_replica_a_session_asks(d
         assert verdicts(protocol, promised) == {promised: "yes"}, seed
 
 
-@pytest.mark.proof_rows("strict_quorums-seeds 1-25", "last_write_wins-seeds 1-25", "siblings-seeds 1-25", "counter-seeds 1-25", "asynchronous-seeds 1-25", "semi_synchronous-seeds 1-25")
-@pytest.mark.parametrize("tried", seeds(3, 25))
+@pytest.mark.parametrize("tried", [*seeds(3, 8), *fixed_soak_seeds(25)])
 @pytest.mark.parametrize("design", ["strict_quorums", "last_write_wins", "siblings", "counter", "asynchronous", "semi_synchronous"])
 def test_properties_are_silent_on_designs_that_promise_little(design, tried):
     for seed in tried:
@@ -86,12 +85,12 @@ def test_designs_without_leases_bear_clocks_that_jump_and_drift(design):
 CALM = {"nemesis": ROUGH["nemesis"] | {"until_share": 0.3}, "network": ROUGH["network"] | {"loss": 0}}
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("tried", [*proof_seeds(12), *fixed_soak_seeds(40)])
 @pytest.mark.parametrize("design", ["last_write_wins", "siblings", "counter", "strict_quorums", "causal"])
-def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(design):
+def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(design, tried):
     """Faults end after .6 s, writes after .8 s, and 1.2 s are three anti-entropy periods; the last reads agree."""
     differed = 0
-    for seed in range(1, 41):
+    for seed in tried:
         protocol = built(rough(design, seed, replicas=4, write_until_s=0.8, keys=3, **CALM), seed, 2 * S)
         protocol.advance(800 * MS)
         differed += divergent(protocol.cluster) > 0

@@ -40,7 +40,7 @@ def verdict(protocol, level: str) -> str:
     return judge(history(protocol), (level,)).verdicts[0].verdict
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(40), *soak_seeds(120)])
+@pytest.mark.parametrize("tried", [*proof_seeds(15), *soak_seeds(120)])
 @pytest.mark.parametrize("isolation", LEVELS)
 def test_isolation_level_holds_under_faults(isolation, tried):
     committed = 0
@@ -52,7 +52,7 @@ def test_isolation_level_holds_under_faults(isolation, tried):
     assert committed > 3 * len(tried)
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(20), *soak_seeds(1000, pieces=20)])
+@pytest.mark.parametrize("tried", [*proof_seeds(len(WORKLOADS)), *soak_seeds(1000, pieces=20)])
 @pytest.mark.parametrize("isolation", LEVELS)
 def test_hunt_finds_no_violation(isolation, tried):
     """Every invariant holds and the checker agrees, rotating through the workloads."""

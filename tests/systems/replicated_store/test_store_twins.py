@@ -13,7 +13,7 @@ OF_STORE = {name: setup for name, setup in setups().items() if setup.system == "
 MODELS = {setup.scenario: setup.invariant for setup in OF_STORE.values() if setup.in_history}
 
 
-@pytest.mark.parametrize("count", [pytest.param(8, marks=pytest.mark.proof), pytest.param(None, id="all", marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [pytest.param(2, marks=pytest.mark.proof), pytest.param(None, id="all", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("setup", [pytest.param(setup, id=name) for name, setup in OF_STORE.items() if not setup.in_history])
 def test_the_correct_version_violates_nothing_under_the_searched_seeds(setup, count):
     model = MODELS.get(setup.scenario)

@@ -295,7 +295,7 @@ def test_clones_are_throttled():
 # What is promised
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(200, first=0), *fixed_soak_seeds(1000, first=0)])
+@pytest.mark.parametrize("tried", [*proof_seeds(100, first=0), *fixed_soak_seeds(1000, first=0)])
 def test_runs_in_which_everything_breaks_keep_every_promise(tried):
     reached = Counter()
     for seed in tried:

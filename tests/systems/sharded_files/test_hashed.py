@@ -9,7 +9,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import MS
 from simulator.systems.sharded_files.hashed.properties import History, who_is_in_charge_has_everything
 from simulator.systems.sharded_files.hashed.shard import Shard
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.sharded_files.running import breaches, built, metrics, played
 
 PLACEMENTS = ["modulo", "ring", "rendezvous", "range", "jump"]
@@ -122,8 +122,7 @@ def test_safe_migration_is_checked_once_per_epoch_when_a_primary_takes_over(epoc
     assert (who_is_in_charge_has_everything.check(world) is not None) == violated
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("tried", seeds(25, 100, first=0))
+@pytest.mark.parametrize("tried", [*proof_seeds(25, first=0), *fixed_soak_seeds(100, first=0)])
 def test_nothing_acknowledged_is_lost_whatever_breaks(tried):
     reached = Counter()
     for seed in tried:

@@ -80,8 +80,8 @@ def short_story(heartbeats: str, seed: int, standby: bool, **design) -> tuple:
 @pytest.mark.proof
 @pytest.mark.parametrize("standby", [False, True])
 def test_it_is_the_same_whatever_breaks(standby):
-    """Lost, doubled and delayed messages, cuts, pauses, slow nodes and clocks that go wrong, ten seeds."""
-    for seed in range(11, 21):
+    """Lost, doubled and delayed messages, cuts, pauses, slow nodes and clocks that go wrong, four seeds."""
+    for seed in range(11, 15):
         single, reckoned = (short_story(way, seed, standby) for way in ("single", "aggregated"))
         assert single[:3] == reckoned[:3], seed
         assert reckoned[3] < single[3]

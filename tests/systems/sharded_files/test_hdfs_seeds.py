@@ -8,7 +8,7 @@ from tests.systems.sharded_files.short_runs import hunt, options
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(150), *soak_seeds(750)])
+@pytest.mark.parametrize("tried", [*proof_seeds(75), *soak_seeds(750)])
 def test_one_name_node_keeps_every_promise_whatever_breaks(tried):
     broken, reached = hunt(options(), tried)
     assert broken == {}

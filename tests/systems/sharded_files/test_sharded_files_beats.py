@@ -117,7 +117,7 @@ def test_copysets():
     assert len(dead) == 3 and sum(nodes <= dead for nodes in holders(run, t).values()) == run.at(t, "name_node-0", "lost") == 37
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_thousand_nodes():
     run, t = moment("hdfs-thousand-nodes", 1)
     assert len(nodes_in(run, t, "down")) == 10 and not declared(run, run.beat_ns(2), "dead")

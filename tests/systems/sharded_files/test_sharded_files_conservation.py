@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from simulator.systems.sharded_files.hdfs.client import HdfsClient
-from tests.proof import single_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds, single_seeds
 from tests.systems.sharded_files.faulty_runs import DESIGNS, NEMESIS, READS_ONLY, S, document
 from tests.systems.trace_replay import Replay
 
@@ -30,7 +30,7 @@ def replicas(run, role: str) -> Counter:
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", single_seeds(2, soak=5))
+@pytest.mark.parametrize("seed", single_seeds(1, soak=5))
 @pytest.mark.parametrize("design", DESIGNS)
 def test_every_operation_ends_once(design, seed):
     assert_operations_end(Replay(document(DESIGNS[design], nemesis=NEMESIS), seed), seed)
@@ -50,7 +50,7 @@ def test_request_without_timeout_is_detected(monkeypatch):
         assert_operations_end(Replay(document(DESIGNS["hdfs"], 20, ((1, "crash", "name_node-0"), (6, "restart", "name_node-0")))), 1)
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(5)])
 @pytest.mark.parametrize(
     ("design", "role", "count", "wanted"),
     [
@@ -60,8 +60,8 @@ def test_request_without_timeout_is_detected(monkeypatch):
         ("hashed", "data_node", 12, 2),
     ],
 )
-def test_replication_factor_is_restored_exactly_after_faults(design, role, count, wanted):
-    for seed in range(1, 6):
+def test_replication_factor_is_restored_exactly_after_faults(design, role, count, wanted, tried):
+    for seed in tried:
         run = Replay(document(DESIGNS[design], 50, nemesis=NEMESIS | {"until_share": 0.4}, mix=READS_ONLY, think_ms=3000), seed)
         assert replicas(run, role) == dict.fromkeys(range(count), wanted), seed
         if design != "hashed":

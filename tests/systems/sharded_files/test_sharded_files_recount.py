@@ -7,6 +7,7 @@ from math import isnan
 import pytest
 
 from simulator.systems.sharded_files.hdfs.block_map import BlockMap
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.sharded_files.faulty_runs import DESIGNS, NEMESIS, S, document
 from tests.systems.trace_replay import Replay
 
@@ -30,10 +31,10 @@ def assert_counters(run, design: str) -> None:
         assert run.metrics[key] == pytest.approx(increases(run, role, key)), key
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("tried", [*proof_seeds(1, first=21), *fixed_soak_seeds(4, first=21)])
 @pytest.mark.parametrize("design", COUNTERS)
-def test_counters_under_the_nemesis(design):
-    for seed in range(21, 25):
+def test_counters_under_the_nemesis(design, tried):
+    for seed in tried:
         run = Replay(document(DESIGNS[design], 20, nemesis=NEMESIS | {"until_share": 0.8}), seed)
         assert_counters(run, design)
         for key, kinds in (("reads", {"read"}), ("writes", {"create", "write", "append", "delete"})) if design == "hdfs" else ():

@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.engine.system import registered
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.two_phase_commit.hunting import CRASHES, EVERYTHING, PROTOCOLS, hunt
 from tests.systems.two_phase_commit.single import Told, document
 
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.slow
 
 FACTS = registered()["two_phase_commit"]
 SOMETIMES = {one.key for one in FACTS.actors.properties if not one.always}
-many_seeds = pytest.mark.parametrize("tried", seeds(20, 150, soak=1000))
+many_seeds = pytest.mark.parametrize("tried", seeds(20, 50, soak=1000))
 
 
 @pytest.mark.proof
@@ -57,8 +57,7 @@ def test_three_phase_commit_is_broken_by_a_network_that_is_cut():
     assert "atomicity" in {promise for promises in broken.values() for promise in promises}
 
 
-@pytest.mark.proof_rows("presumed_abort-ordered-seeds 1-40", "presumed_abort-timeout-seeds 1-40", "presumed_commit-ordered-seeds 1-40", "presumed_commit-timeout-seeds 1-40", "paxos_commit-ordered-seeds 1-40", "paxos_commit-timeout-seeds 1-40")
-@pytest.mark.parametrize("tried", seeds(5, 40))
+@pytest.mark.parametrize("tried", [*seeds(5, 0), *fixed_soak_seeds(40)])
 @pytest.mark.parametrize("locking", ["ordered", "timeout"])
 @pytest.mark.parametrize("protocol", ["presumed_abort", "presumed_commit", "paxos_commit"])
 def test_every_shape_keeps_every_promise(protocol, locking, tried):

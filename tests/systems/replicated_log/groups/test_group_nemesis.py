@@ -8,7 +8,7 @@ from tests.systems.replicated_log.groups.running import PROTOCOLS, built, config
 from tests.systems.replicated_log.recounting import assert_conserved
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(6), *fixed_soak_seeds(170, pieces=10)])
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(170, pieces=10)])
 @pytest.mark.parametrize("rough", ROUGH)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_group_invariants_hold_under_faults_and_group_stabilizes(protocol, rough, tried):

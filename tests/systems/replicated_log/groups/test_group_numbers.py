@@ -21,6 +21,7 @@ every_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("6-600-3-400")
 @pytest.mark.parametrize(("partitions", "rate", "count", "capacity"), [(6, 600, 3, 400), (4, 400, 2, 500)])
 def test_lag_grows_until_session_timeout_and_drains_after_rebalance(partitions, rate, count, capacity):
     """The dead consumer's share of records accumulates for one session timeout, and the others' spare capacity then drains it. Polls are

@@ -133,7 +133,7 @@ def test_only_static_members_outlast_the_rebalance_timeout(static, members):
     assert (after.generation, after.leader, sorted(after.members)) == (2, "c.1", members)
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(2), *fixed_soak_seeds(6)])
+@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(6)])
 @pytest.mark.parametrize("static", [False, True])
 @every_protocol
 def test_invariants_hold_under_faults_and_random_restarts(protocol, static, tried):
