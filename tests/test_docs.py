@@ -9,6 +9,7 @@ import shutil
 import subprocess
 import sys
 from dataclasses import fields
+from functools import cache
 from importlib.util import find_spec
 from io import StringIO
 from pathlib import Path
@@ -98,14 +99,19 @@ def dead_links(text: str, folder: Path) -> list[str]:
     return found
 
 
+@cache
+def list_path_suffixes() -> set[str]:
+    paths = [name(file).split("/") for file in tracked()]
+    return {"/".join(parts[start:]) for parts in paths for start in range(len(parts))}
+
+
 def missing_files(text: str) -> list[str]:
     """Files and directories that a page mentions but that do not exist. A path suffix counts as a match."""
     whole = re.findall(r"(?<![\w./<-])(?:simulator|static|tests|distviz|templates|docs)/[\w./-]*\w", text)
     ends = re.findall(r"`([\w./-]+\.(?:py|js|ini|json))`", text)
-    files = {name(file) for file in tracked()}
     made = {f"{stem}.py" for stem in re.findall(r'name: Literal\["(\w+)"\]', text)} | {"token_ring.py", *WRITTEN_BY_COMMANDS}
     found = [path for path in whole if not (ROOT / path).exists()]
-    found += [end for end in ends if not OWN.search(end) and end not in made and not any(f"/{file}".endswith(f"/{end}") for file in files)]
+    found += [end for end in ends if not OWN.search(end) and end not in made and end not in list_path_suffixes()]
     return list(dict.fromkeys(found))
 
 
