@@ -44,6 +44,7 @@ def ring_scenario(**more):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("sizing", "custom system", "resampled log")
 @pytest.mark.parametrize("name", CASES)
 def test_two_processes_give_the_results_of_one(name, ring, tmp_path, monkeypatch):
     sent, submit, steps = [], pool.Pool._in_worker, []

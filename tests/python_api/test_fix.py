@@ -30,6 +30,7 @@ def test_the_table_has_the_setup_and_the_fix(found):
     assert errors["own"] == pytest.approx(ERROR_SHARE, rel=0.1) and errors["settings"] < 0.01
 
 
+@pytest.mark.proof
 def test_the_result_is_the_same_with_two_processes(found, monkeypatch):
     monkeypatch.setattr("simulator.python_api.pool.START_AFTER_S", 0)
     assert distviz.fix(POOL, TESTS, **SMALL, jobs=2).summary == found.summary
@@ -88,6 +89,7 @@ def test_the_patch_of_a_proxy_configuration_can_also_be_made_for_a_saved_scenari
         later.patch()
 
 
+@pytest.mark.proof
 def test_a_second_round_starts_from_the_patched_file(tmp_path):
     config_file, log_file = write_proxy_files(tmp_path)
     original = distviz.read_proxy_config(config_file)

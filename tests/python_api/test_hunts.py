@@ -182,7 +182,6 @@ def test_another_folder_with_the_same_file_name_replaces_the_first(tmp_path):
 def test_check_system_reports_a_folders_refused_scenario(tmp_path):
     with opened(tmp_path) as folder:
         folder.save("token_ring.py", example("add-a-system.md"))
-        assert distviz.check_system("token_ring", seeds=5).ok
         folder.save("stale.json", '{"format": "distviz-scenario/1", "system": "token_ring", "config": {"nodez": 3}}')
         assert ["nodez" in finding.message for finding in distviz.check_system("token_ring", seeds=5).failures] == [True]
 

@@ -54,7 +54,7 @@ def python(tmp_path):
     for name, text in FILES.items():
         (tmp_path / name).write_text(text)
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("DJANGO_", "DISTVIZ_", "OPENBLAS_"))}
-    environment = kept | {"PYTHONPATH": str(ROOT), "MYPYPATH": str(ROOT)}
+    environment = kept | {"PYTHONPATH": str(ROOT)}
     return lambda *arguments: subprocess.run(
         [sys.executable, *arguments], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False
     )
@@ -67,8 +67,9 @@ def test_importing_and_using_it_changes_nothing_in_the_process(python):
 
 
 @pytest.mark.proof
-def test_mypy_accepts_correct_use_and_reports_mistakes(python):
-    done = python("-m", "mypy", "--follow-imports=silent", "--ignore-missing-imports", f"--cache-dir={os.devnull}", "-c", MISTAKES)
+def test_mypy_accepts_correct_use_and_reports_mistakes():
+    """It runs in the repository, to use the settings and the cache of `make lint`."""
+    done = subprocess.run([sys.executable, "-m", "mypy", "-c", MISTAKES], cwd=ROOT, capture_output=True, text=True, check=False)
     reported = [int(line.split(":")[1]) for line in done.stdout.splitlines() if ": error:" in line]
     assert reported == [number for number, line in enumerate(MISTAKES.splitlines(), 1) if line.endswith("# wrong")], done.stdout
 

@@ -26,26 +26,30 @@ from simulator.stage.explanation import in_words
 from simulator.stage.lanes import play_lane, stage_file
 from simulator.stage.page_data import read_only_data
 
-key, target = sys.argv[1:]
-document = parse(bare(named_inputs(key).document.document()) | {"warm_up_s": 0, "actions": [], "duration_s": 2})
-journal = checked_journal(document, [{"at_ns": 10**9, "kind": "crash", "target": target}])
-lane = play_lane(Inputs(document, journal=journal, seed=7))
-assert lane.run.digest != play_lane(Inputs(document, seed=7)).run.digest
-assert [codec.unpack(payload)["number"] for payload in lane.payloads] == list(range(lane.run.segment_count))
-
 def in_both(make):
     with override("zh-hans"):
         chinese = make()
     return make(), chinese
 
-english, chinese = in_both(lambda: read_only_data([lane.run]))
-assert english["runs"][0]["seed"] == 7 and english["runs"][0]["journal"][0]["target"] == target
-assert english["system"]["summary"].isascii() and not chinese["system"]["summary"].isascii()
-if document.facts.kernel == "actors":
-    crash = next(why for why in lane.explanations([]) if why["at_ns"] == 10**9)
-    english, chinese = in_both(lambda: in_words(crash)["slice"][-1]["sentence"])
-    assert target in english and not chinese.isascii()
-assert stage_file([lane]).startswith("<!doctype html>")
+def check(key, target):
+    document = parse(bare(named_inputs(key).document.document()) | {"warm_up_s": 0, "actions": [], "duration_s": 2})
+    journal = checked_journal(document, [{"at_ns": 10**9, "kind": "crash", "target": target}])
+    lane = play_lane(Inputs(document, journal=journal, seed=7))
+    assert lane.run.digest != play_lane(Inputs(document, seed=7)).run.digest
+    assert [codec.unpack(payload)["number"] for payload in lane.payloads] == list(range(lane.run.segment_count))
+
+    english, chinese = in_both(lambda: read_only_data([lane.run]))
+    assert english["runs"][0]["seed"] == 7 and english["runs"][0]["journal"][0]["target"] == target
+    assert english["system"]["summary"].isascii() and not chinese["system"]["summary"].isascii()
+    if document.facts.kernel == "actors":
+        crash = next(why for why in lane.explanations([]) if why["at_ns"] == 10**9)
+        english, chinese = in_both(lambda: in_words(crash)["slice"][-1]["sentence"])
+        assert target in english and not chinese.isascii()
+    assert stage_file([lane]).startswith("<!doctype html>")
+
+check("raft-first-election", "server-0")
+check("calm", "server-1")
+check("architecture-account-limit", "orders-0")
 """
 API = """
 import distviz
@@ -68,11 +72,8 @@ except SystemExit as exit:
 """
 
 
-@pytest.mark.parametrize(
-    ("key", "target"), [("raft-first-election", "server-0"), ("calm", "server-1"), ("architecture-account-limit", "orders-0")]
-)
-def test_a_stage_needs_only_a_scenario_a_seed_and_a_journal(key, target):
-    python(WITHOUT_DJANGO + STAGE, key, target)
+def test_a_stage_needs_only_a_scenario_a_seed_and_a_journal():
+    python(WITHOUT_DJANGO + STAGE)
 
 
 def test_the_python_api_and_a_failing_command_need_no_django():
