@@ -1,10 +1,13 @@
 """The wheel contains the whole product, tested in a separate environment and directory."""
 
+import json
 import stat
 import subprocess
 import sys
 import sysconfig
 import tarfile
+from urllib.error import HTTPError
+from urllib.request import Request, urlopen
 from zipfile import ZipFile
 
 import pytest
@@ -13,7 +16,7 @@ from packaging.requirements import Requirement
 from distviz.__main__ import COMMANDS, main
 from simulator.scenarios.library import builtin
 from tests.built_wheel import wheel
-from tests.stack import ROOT, Stack, Visitor, wait_until
+from tests.stack import ROOT, WAIT_S, Stack, Visitor, wait_until
 from tests.test_tidy import name, tracked
 from tests.tools.lock import RUNTIME, declared
 
@@ -53,7 +56,7 @@ def test_source_archive_has_every_file_of_the_repository(tmp_path):
 
 
 @pytest.mark.proof
-def test_installed_wheel_runs_a_scenario_from_an_empty_directory(wheel, tmp_path):
+def test_installed_wheel_runs_a_scenario_from_an_empty_directory_and_keeps_it(wheel, tmp_path):
     programs, folder = tmp_path / "environment" / "bin", tmp_path / "empty"
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", programs.parent], check=True)
     install = [sys.executable, "-m", "pip", "--python", programs / "python", "install", "--no-deps", "--no-index", "--quiet"]
@@ -61,21 +64,38 @@ def test_installed_wheel_runs_a_scenario_from_an_empty_directory(wheel, tmp_path
     packages = next(programs.parent.glob("lib/python*/site-packages"))
     (packages / "needed.pth").write_text(sysconfig.get_path("purelib"))  # reuse the installed dependencies
     folder.mkdir()
-    stack = Stack(tmp_path / "data")
+    stack = Stack(tmp_path / "data", DISTVIZ_WORKERS="1")
     simulate = [programs / "distviz", "simulate", "raft-first-election"]
     told = subprocess.run(simulate, cwd=folder, env=stack.environment, capture_output=True, text=True, check=True)
     version = subprocess.check_output([programs / "distviz", "simulate", "--version"], cwd=folder, text=True)
     assert version == f"distviz {wheel.name.split('-')[1]}\n"
-    stack.command, stack.folder = [str(programs / "distviz"), "run"], folder
+    del stack.environment["DISTVIZ_SINGLE_USER"]
+    stack.command, stack.folder = [str(programs / "distviz"), "run", "--data", str(stack.var)], folder
     try:
         visitor = Visitor(stack.start())
         assert b"demonstration.playback" in visitor.get("/")
         run = visitor.post("/api/runs/", {"document": builtin()["raft-first-election"].document()})["id"]
-        done = wait_until(lambda: (found := visitor.json(f"/api/runs/{run}/"))["state"] == "done" and found)
+        done = wait_until(lambda: (found := visitor.json(f"/api/runs/{run}/"))["state"] == "done" and found, every_s=0.2)
+        check_work_survives_a_new_secret_key(stack, f"/api/runs/{run}/")
     finally:
         stack.stop()
     assert f"digest: {done['digest']}" in told.stdout.splitlines()
     assert list(folder.iterdir()) == []
+
+
+def check_work_survives_a_new_secret_key(stack: Stack, path: str) -> None:
+    """The local user owns the run without a cookie or a session, but a client behind a proxy does not."""
+    stack.stop()
+    (stack.var / "secret_key").unlink()
+    assert Visitor(stack.start()).json("/api/runs/")["count"] == 1
+    assert get_without_cookies(stack, path)["mine"]
+    with pytest.raises(HTTPError, match="404"):
+        get_without_cookies(stack, path, Via="1.1 tunnel")
+
+
+def get_without_cookies(stack: Stack, path: str, **headers: str) -> dict:
+    with urlopen(Request(stack.url + path, headers=headers), timeout=WAIT_S) as response:
+        return json.load(response)
 
 
 def test_help_lists_existing_commands(capsys):
