@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Error, Locator, Page, expect
 
+from tests.browser.accessibility import VIEWS
 from tests.conftest import PATIENCE_MS
 from tests.kept_page import KeptPage, lent
 
@@ -30,14 +31,21 @@ def page(request, kept, stack):
     """A page of the running product, of a visitor who has never been there; the test fails where its console had an error."""
     for page in lent(kept, request.session):
         page.set_default_timeout(PATIENCE_MS)
+        page.emulate_media(reduced_motion="reduce")  # playback takes a whole core for as long as a test waits
         page.stack = stack
         yield page
 
 
 @pytest.fixture
-def no_autoplay(page):
-    """For tests that never watch playback, which takes a whole core for as long as they wait."""
-    page.emulate_media(reduced_motion="reduce")
+def autoplay(page):
+    """For tests that watch playback."""
+    page.emulate_media(reduced_motion="no-preference")
+
+
+@pytest.fixture(params=[pytest.param(VIEWS[-1:], id="phone"), pytest.param(VIEWS, id="every view", marks=pytest.mark.soak)])
+def views(request):
+    """The views of a test's accessibility audits. Each takes seconds, so only the soak has all."""
+    return request.param
 
 
 @pytest.fixture

@@ -1,6 +1,7 @@
 """Accessibility audit of every page with axe: light and dark themes, desktop and mobile."""
 
 import re
+from itertools import cycle, product
 
 import pytest
 from playwright.sync_api import expect
@@ -10,37 +11,37 @@ from tests.browser.conftest import run_scenario, wait_until_done
 from tests.browser.forms import post
 from tests.browser.test_judge import STALE, file_of
 
-FOR_ALL = [
+MAIN_PAGES = [
     "/",
+    "/scenarios/one-slow-server/",
+    "/compare/new/?scenario=one-slow-server",
+    "/systems/load_balancer/",
+    "/hunts/new/?scenario=raft-bug-to-find",
+    "/experiments/new/?scenario=one-slow-server",
+    "/accounts/login/",
+    "/challenges/zone-loss/",
+]
+OTHER_PAGES = [
     "/?q=raft",
     "/test/",
     "/runs/",
-    "/scenarios/one-slow-server/",
     "/scenarios/raft-isolated-leader/",
-    "/compare/new/?scenario=one-slow-server",
-    "/systems/load_balancer/",
     "/systems/sharded_files/",
     "/hunts/",
-    "/hunts/new/?scenario=raft-bug-to-find",
     "/experiments/",
-    "/experiments/new/?scenario=one-slow-server",
     "/experiments/new/?scenario=calm&kind=sizing",
     "/judge/",
     "/recordings/",
-    "/accounts/login/",
     "/accounts/forgotten/",
     "/follow/",
     "/nowhere/",
     "/challenges/",
-    "/challenges/zone-loss/",
     "/challenges/new/",
     "/assignments/new/",
     "/classes/",
 ]
-FOR_STAFF = [
-    "/admin/",
-    "/admin/runs/scenario/",
-    "/admin/runs/scenario/add/",
+MAIN_ADMIN_PAGES = ["/admin/", "/admin/runs/scenario/", "/admin/runs/scenario/add/"]
+OTHER_ADMIN_PAGES = [
     "/admin/runs/scenario/home/",
     "/admin/runs/scenario/import/",
     "/admin/runs/run/",
@@ -61,22 +62,31 @@ FOR_STAFF = [
     "/accounts/",
     "/accounts/password/",
 ]
-STAGES = [
-    "Round robin with one slow server",
+MAIN_STAGES = ["Round robin with one slow server", "Raft: leader in a minority partition"]
+OTHER_STAGES = [
     "Paxos: duelling proposers cause a livelock",
     "Multi-Paxos: leader failover",
-    "Raft: leader in a minority partition",
     "2PC: the blocking problem",
     "CAP theorem: choosing availability (AP)",
     "HDFS: rack failure and re-replication",
 ]
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("path", FOR_ALL)
-def test_page_has_no_accessibility_violations(page, path):
+def pair_with_views(main: list[str], others: list[str]) -> list:
+    """Pages share most of their styles, so the main ones take turns at the views. The soak has all other combinations."""
+    proofs = set(zip(main, cycle(VIEWS)))
+    rows = []
+    for subject, view in product(main + others, VIEWS):
+        mark = pytest.mark.proof if (subject, view) in proofs else pytest.mark.soak
+        width, _height, theme = view
+        rows.append(pytest.param(subject, view, id=f"{subject}-{width}-{theme}", marks=mark))
+    return rows
+
+
+@pytest.mark.parametrize(("path", "view"), pair_with_views(MAIN_PAGES, OTHER_PAGES))
+def test_page_has_no_accessibility_violations(page, path, view):
     page.goto(path)
-    assert list(barriers(page)) == []
+    assert list(barriers(page, views=[view])) == []
     page.troubles.clear()  # the expected 404 for /nowhere/
 
 
@@ -94,7 +104,7 @@ def test_the_audit_finds_planted_violations_in_each_view(browser):
     ]
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_api_docs_have_no_accessibility_violations(page):
     page.goto("/api/docs/")
     assert list(barriers(page, rules={"color-contrast": {"enabled": False}})) == []
@@ -102,20 +112,8 @@ def test_api_docs_have_no_accessibility_violations(page):
     assert list(barriers(page, {"include": [["header"], ["details[open]:first-of-type"]]})) == []
 
 
-def list_stage_views():
-    """The stages share most of their page, so they take turns at the views. The soak has the other combinations."""
-    rows = []
-    for turn, title in enumerate(STAGES):
-        for view in VIEWS:
-            mark = pytest.mark.proof if view == VIEWS[turn % len(VIEWS)] else pytest.mark.soak
-            width, _height, theme = view
-            rows.append(pytest.param(title, view, id=f"{title}-{width}-{theme}", marks=mark))
-    return rows
-
-
-@pytest.mark.parametrize(("title", "view"), list_stage_views())
+@pytest.mark.parametrize(("title", "view"), pair_with_views(MAIN_STAGES, OTHER_STAGES))
 def test_stage_has_no_accessibility_violations(page, title, view):
-    page.emulate_media(reduced_motion="reduce")
     run_scenario(page, title)
     wait_until_done(page, f"/api{re.search('/runs/[^/]+/', page.url).group()}")
     found = []
@@ -126,7 +124,7 @@ def test_stage_has_no_accessibility_violations(page, title, view):
     assert found == []
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_comparison_has_no_accessibility_violations(page):
     page.goto("/runs/")
     names = "round_robin", "random", "least_connections", "peak_ewma"
@@ -143,7 +141,7 @@ def test_comparison_has_no_accessibility_violations(page):
 
 
 @pytest.mark.proof
-def test_result_pages_have_no_accessibility_violations(page):
+def test_result_pages_have_no_accessibility_violations(page, views):
     page.goto("/runs/")
     axes = [
         {"path": "strategy", "values": [{"name": "random"}, {"name": "least_connections"}]},
@@ -160,36 +158,42 @@ def test_result_pages_have_no_accessibility_violations(page):
         wait_until_done(page, f"/api/{kind}/{created['id']}/")
         page.goto(f"/{kind}/{created['id']}/")
         expect(page.get_by_role("heading", level=1)).to_be_visible()
-        found += barriers(page)
+        found += barriers(page, views=views)
     for path in ("/runs/", "/experiments/", "/hunts/"):
         page.goto(path)
-        found += barriers(page)
+        found += barriers(page, views=views)
     assert found == []
 
 
 @pytest.mark.proof
-def test_upload_pages_have_no_accessibility_violations(page):
+def test_upload_pages_have_no_accessibility_violations(page, views):
     page.goto("/recordings/")
     log = "time,work_ms\n" + "".join(f"{at / 10},{20 + at % 7}\n" for at in range(600))
     page.locator("#file").set_input_files(file_of(log, "a-minute.csv"))
     expect(page.get_by_role("button", name="Import", exact=True)).to_be_enabled()
-    found = list(barriers(page))
+    found = list(barriers(page, views=views))
     page.get_by_role("button", name="Import", exact=True).click()
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
-    found += barriers(page)
+    found += barriers(page, views=views)
     page.goto("/judge/")
     page.locator("input[type=file]").set_input_files(file_of(STALE))
     expect(page.get_by_role("region", name="Verdict for each consistency model")).to_be_visible()
-    found += barriers(page)
+    found += barriers(page, views=views)
     assert found == []
 
 
-@pytest.mark.proof
-def test_admin_has_no_accessibility_violations(staff):
+@pytest.mark.parametrize(
+    ("paths", "views"),
+    [
+        pytest.param(MAIN_ADMIN_PAGES, VIEWS[:1], id="main", marks=pytest.mark.proof),
+        pytest.param(MAIN_ADMIN_PAGES + OTHER_ADMIN_PAGES, VIEWS, id="all", marks=pytest.mark.soak),
+    ],
+)
+def test_admin_has_no_accessibility_violations(staff, paths, views):
     found = []
-    for path in FOR_STAFF:  # sign in only once: the rate limit is ten sign-ins a minute
+    for path in paths:  # sign in only once: the rate limit is ten sign-ins a minute
         staff.goto(path)
         assert staff.troubles == []
-        found += barriers(staff)
+        found += barriers(staff, views=views)
         staff.troubles.clear()  # axe copies the calendar's styles, which only scripts may set here
     assert found == []

@@ -10,7 +10,6 @@ from tests.browser.conftest import run_id, wait_until_done
 pytestmark = pytest.mark.proof
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page = staff
     page.get_by_role("navigation", name="Administration").get_by_role("link", name="Scenarios").click()

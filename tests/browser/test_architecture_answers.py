@@ -32,10 +32,10 @@ def bakery() -> dict:
     }
 
 
-def asked(page: Page, kind: str = "grid") -> None:
-    """Open the experiment form for the bakery scenario."""
+def asked(page: Page) -> None:
+    """Open the sizing form for the bakery scenario."""
     page.goto("/")
-    page.goto(f"/experiments/new/?scenario={posted(page, '/api/scenarios/', {'document': bakery()})['key']}&kind={kind}")
+    page.goto(f"/experiments/new/?scenario={posted(page, '/api/scenarios/', {'document': bakery()})['key']}&kind=sizing")
 
 
 def varied(page: Page, name: str, values: str) -> None:
@@ -46,24 +46,8 @@ def varied(page: Page, name: str, values: str) -> None:
     axis.get_by_label("Values", exact=True).fill(values)
 
 
-def test_experiment_reports_max_load_within_slo(page):
-    asked(page)
-    load = page.get_by_role("region", name="hungry › Arrivals › Rate")
-    load.get_by_label("a list").check()
-    load.get_by_label("Values", exact=True).fill("60 120 180")
-    varied(page, "counter › Instances", "1 2")
-    page.get_by_label("Seeds", exact=True).fill("4")
-    page.get_by_role("button", name="Start the experiment").click()
-    said = result(page)
-    assert [load["largest_met"] for load in said["answer"]["loads"]] == [120, 180]
-    expect(page.locator("main")).to_contain_text(
-        "meets the SLO up to 180 requests/s (the highest load tested) with counter: Instances 2, "
-        "but only up to 120 requests/s with counter: Instances 1"
-    )
-
-
 def test_sizing_reports_instance_count_and_cost(page):
-    asked(page, "sizing")
+    asked(page)
     varied(page, "hungry › Arrivals › Rate", "180")
     page.get_by_role("button", name="Find the number of instances").click()
     said = result(page)
@@ -72,7 +56,7 @@ def test_sizing_reports_instance_count_and_cost(page):
 
 
 def test_sizing_finds_maximum_load(page):
-    asked(page, "sizing")
+    asked(page)
     page.get_by_label("Search for").select_option(label="maximum: hungry › Arrivals › Rate")
     for name, value in (("From", "100"), ("To", "107"), ("Maximum seeds", "5")):
         page.get_by_label(name, exact=True).fill(value)

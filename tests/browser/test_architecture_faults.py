@@ -8,7 +8,7 @@ from tests.browser.forms import post
 from tests.front.canvas import part
 from tests.systems.architecture.diagrams import clients, constant, service
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("no_autoplay")]
+pytestmark = pytest.mark.proof
 
 PARTS = [clients(20), service("web", constant(5), "backend", instances=2), service("backend", constant(5), instances=3)]
 

@@ -10,7 +10,7 @@ from tests.browser.conftest import run_scenario
 pytestmark = pytest.mark.proof
 
 
-def test_a_cause_opens_its_comparison(page, no_autoplay):
+def test_a_cause_opens_its_comparison(page):
     asked = []
     page.on("request", lambda request: asked.append(request.url))
     run = run_scenario(page, "Metastable failure and retry budgets")

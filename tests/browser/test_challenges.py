@@ -13,11 +13,14 @@ from tests.conftest import PATIENCE_MS
 
 pytestmark = pytest.mark.proof
 
+DESKTOP = {"width": 1440, "height": 900}
+"""An audit ends at a phone's size."""
+
 
 @pytest.fixture
 def teacher(browser: Browser, page: Page) -> Iterator[Page]:
     """The page of a second user, who has assigned a challenge to a class."""
-    context = browser.new_context(base_url=page.stack.url)
+    context = browser.new_context(base_url=page.stack.url, reduced_motion="reduce")
     other = context.new_page()
     other.set_default_timeout(PATIENCE_MS)
     other.goto("/challenges/raft-two-leaders/")
@@ -29,16 +32,18 @@ def teacher(browser: Browser, page: Page) -> Iterator[Page]:
     context.close()
 
 
-def begin(page: Page, link: str) -> None:
-    """Open the teacher's link and start the challenge."""
-    page.goto(link)
+def begin(page: Page) -> None:
+    """Start the challenge from the page of the assignment."""
     page.get_by_role("link", name="Raft: two leaders at the same time").click()
     page.get_by_role("button", name="Start").click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
 
 
-def test_challenge_is_solved_by_keyboard_and_submitted_to_teacher(page, teacher):
-    begin(page, teacher.url)
+def test_challenge_is_solved_by_keyboard_and_submitted_to_teacher(page, teacher, views):
+    page.goto(teacher.url)
+    found = list(barriers(page, views=views))
+    page.set_viewport_size(DESKTOP)
+    begin(page)
     panel = page.get_by_role("region", name="Challenge")
     expect(panel).to_contain_text("0 of 1 met")
     panel.get_by_role("button", name="Hint 1 of 3").click()
@@ -54,19 +59,14 @@ def test_challenge_is_solved_by_keyboard_and_submitted_to_teacher(page, teacher)
     panel.get_by_label("Your name").fill("Ada Lovelace")
     panel.get_by_role("button", name="Submit").click()
     expect(panel).to_contain_text("Submitted: Week 3")
+    found += barriers(page, {"include": [[".challenge-panel"]]}, views=views)
 
     teacher.reload()
     row = teacher.get_by_role("row").filter(has=teacher.get_by_role("rowheader", name="Ada Lovelace"))
     expect(row).to_contain_text("solved")
     expect(row).to_contain_text("faults: 1, attempts: 1")
+    assert [*found, *barriers(teacher, views=views)] == []
+    teacher.set_viewport_size(DESKTOP)
     row.get_by_role("link", name="run").click()
     expect(teacher).to_have_url(re.compile(solution))
     expect(teacher.get_by_role("region", name="Challenge")).to_contain_text("Solved!")
-
-
-def test_challenge_and_assignment_have_no_accessibility_violations(page, teacher):
-    begin(page, teacher.url)
-    expect(page.get_by_role("region", name="Challenge")).to_contain_text("0 of 1 met")
-    assert list(barriers(page, {"include": [[".challenge-panel"]]})) == []
-    page.goto(teacher.url)
-    assert list(barriers(page)) == [] == list(barriers(teacher))

@@ -22,7 +22,7 @@ def selected(page, name: str) -> list[str]:
     return page.locator(f"[name='{name}']:checked").evaluate_all("(boxes) => boxes.map((box) => box.value)")
 
 
-def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
+def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff, views):
     page, (first, second, third, fourth, *rest) = staff, library.chapters().values()
     keys, concepts = list(library.chapters()), list(third.concepts)
     page.get_by_role("link", name="New course").click()
@@ -36,7 +36,7 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     page.locator("[data-summary]").first.click()
     page.locator("details[open] [data-step='1']").first.click()
     page.locator(f"details[open] [value='{concepts[-1]}']").uncheck()
-    found = list(barriers(page))
+    found = list(barriers(page, views=views))
     page.get_by_role("button", name="Save").click()
     page.wait_for_url("**/change/")
     assert selected(page, "chapter") == [keys[2], keys[3], keys[0], *keys[-len(rest) :]]
@@ -51,7 +51,7 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
         expect(page.get_by_role("link", name=course)).to_have_attribute("aria-current", "true")
         page.wait_for_load_state("networkidle")
     expect(page.get_by_label("Title")).to_have_value(TITLE)
-    found += barriers(page)
+    found += barriers(page, views=views)
     second_click = "(button) => button.dispatchEvent(new MouseEvent('click', { detail: 2, bubbles: true, cancelable: true }))"
     assert not page.get_by_role("button", name="Create link").evaluate(second_click), "a double click would create two classes"
     page.get_by_role("button", name="Create link").click()
@@ -61,7 +61,7 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     page.context.clear_cookies()
     page.goto(link)
     page.get_by_label("Your name").fill("王小明")
-    found += barriers(page)
+    found += barriers(page, views=views)
     page.get_by_role("button", name="Join the class").click()
     page.wait_for_url("**/learn/")
     expect(page.get_by_role("link", name=f"Class: {TITLE}")).to_have_attribute("href", urlsplit(link).path)
@@ -73,13 +73,12 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     page.goto(link)
     cell = page.get_by_role("row", name="王小明").get_by_role("cell").last
     expect(cell).to_have_text(re.compile(rf"^0/\d+overdue.*Glossary: 1/{len(concepts) - 1}, 1 right"))
-    assert [*found, *barriers(page)] == []
+    assert [*found, *barriers(page, views=views)] == []
 
 
-def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(page):
+def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(page, views):
     concept = next(key for key in library.chapters()["cap"].concepts if len(library.page(key).scenarios) > 1)
     first, second = library.page(concept).scenarios[:2]
-    page.emulate_media(reduced_motion="reduce")
     page.goto("/runs/")
     page.goto(f"/runs/{post(page, '/api/runs/', scenario=first)['id']}/?concept={concept}")
     panel = page.get_by_role("region", name="What is happening")
@@ -91,7 +90,7 @@ def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(pa
         panel.locator(".story-title").last.click()
     assert page.request.get("/api/course/progress/").json()["scenarios"] == [first]
     page.wait_for_url(re.compile(rf"t=.*concept={concept}"))
-    assert list(barriers(page, {"include": [[".story"]]})) == []
+    assert list(barriers(page, {"include": [[".story"]]}, views=views)) == []
     page.set_viewport_size(DESKTOP)
     offer.click()
     expect(page).to_have_title(f"{builtin()[second].title.en} · distviz")
@@ -99,7 +98,6 @@ def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(pa
 
 
 def test_a_story_opens_with_the_scenarios_description(page):
-    page.emulate_media(reduced_motion="reduce")
     page.goto("/runs/")
     page.goto(f"/runs/{post(page, '/api/runs/', scenario='one-slow-server')['id']}/?t=0")
     intro = page.locator(".story-intro")

@@ -11,7 +11,7 @@ from tests.conftest import PATIENCE_MS
 pytestmark = pytest.mark.slow
 
 S = 1_000_000_000
-
+LANGUAGES = ["en", "zh-CN"]
 
 PAGES = {
     "home": ("/?all=load_balancer", ".player canvas"),
@@ -75,38 +75,51 @@ def select(page: Page, name: str) -> None:
 
 
 @pytest.fixture(scope="module")
-def work(browser, stack):
-    """(the cookies of a visitor, the paths of their work by name). It is computed once for both languages."""
-    with browser.new_context(base_url=stack.url) as context:
-        page = context.new_page()
-        page.goto("/accounts/login/")
-        paths = {name: crashed(page, name) for name in STAGES} | {"experiment": experiment(page)}
-        return context.storage_state(), paths
-
-
-@pytest.fixture(params=["en", "zh-CN"])
-def reader(request, browser, stack, work):
-    """A page of that visitor, with the detector. Reduced motion keeps every picture still."""
+def contexts(browser, stack):
+    """A visitor for each language. The tests share them, since a new browser context loads and compiles every module again."""
     size = dict(zip(("width", "height"), SIZES[0], strict=True))
-    options = {"storage_state": work[0], "locale": request.param, "reduced_motion": "reduce", "viewport": size}
-    with browser.new_context(base_url=stack.url, **options) as context:
+    options = {"base_url": stack.url, "reduced_motion": "reduce", "viewport": size}
+    made = {language: browser.new_context(locale=language, **options) for language in LANGUAGES}
+    for context in made.values():
         context.add_init_script(DETECTOR)
         context.set_default_timeout(PATIENCE_MS)
-        yield context.new_page()
+        context.request.get("/accounts/login/")  # for its CSRF cookie
+    yield made
+    for context in made.values():
+        context.close()
+
+
+@pytest.fixture(params=LANGUAGES)
+def reader(request, contexts):
+    """A page with the detector. Reduced motion keeps every picture still."""
+    with contexts[request.param].new_page() as page:
+        yield page
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", [*PAGES, "experiment", "my-work"])
-def test_page_has_no_clipped_text(reader, work, name):
-    visit(reader, *(PAGES | {"experiment": (work[1]["experiment"], "main table"), "my-work": ("/runs/", "main h1")})[name])
+@pytest.mark.soak_except("en-home", "zh-CN-configure", "zh-CN-course", "en-concept")
+@pytest.mark.parametrize("name", PAGES)
+def test_page_has_no_clipped_text(reader, name):
+    visit(reader, *PAGES[name])
     found = list(faults(reader))
     assert not found, "\n".join(found)
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("en")
+def test_experiment_and_my_work_have_no_clipped_text(reader):
+    visit(reader, experiment(reader), "main table")
+    found = list(faults(reader, "experiment"))
+    visit(reader, "/runs/", "main h1")
+    found += faults(reader, "my work")
+    assert not found, "\n".join(found)
+
+
+@pytest.mark.proof
+@pytest.mark.soak_except("en-comparison-of-three", "zh-CN-protocol", "en-workbench")
 @pytest.mark.parametrize("name", STAGES)
-def test_stage_has_no_clipped_text_after_a_fault(reader, work, name):
-    visit(reader, work[1][name], ".inspector h2")
+def test_stage_has_no_clipped_text_after_a_fault(reader, name):
+    visit(reader, crashed(reader, name), ".inspector h2")
     reader.wait_for_function("() => performance.getEntriesByName('first picture').length > 0")
     found = list(faults(reader, "nothing selected"))
     select(reader, name)
@@ -118,6 +131,7 @@ def test_stage_has_no_clipped_text_after_a_fault(reader, work, name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("zh-CN")
 def test_expanded_row_with_deep_shared_branches_has_no_clipped_text(reader):
     visit(reader, "/runs/", "main h1")
     run = posted(reader, "/api/runs/", {"scenario": "raft-first-election", "seed": 9})["id"]
@@ -137,6 +151,7 @@ def test_expanded_row_with_deep_shared_branches_has_no_clipped_text(reader):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("en")
 def test_challenge_has_no_clipped_text(reader):
     visit(reader, "/challenges/raft-two-leaders/", "main form")
     found = list(faults(reader, "before the start"))

@@ -30,6 +30,7 @@ def watched(page):
     return page
 
 
+@pytest.mark.soak_except("web")  # tests/runs/test_kills.py restarts Valkey
 @pytest.mark.parametrize("child", ["valkey", "web"])
 def test_a_watched_run_goes_on_after_a_restart(watched, stack, child):
     before = stack.pids()[child]

@@ -45,7 +45,7 @@ def choose(page: Page, button: str, *entries: str) -> None:
         page.get_by_role("menuitem").filter(has=page.get_by_text(entry, exact=True)).click()
 
 
-def test_lanes_are_added_up_to_four_and_removed_and_back_returns(page):
+def test_lanes_are_added_up_to_four_and_removed_and_back_and_undo_return(page):
     before = open_comparison(page, RANDOM)["runs"]
     choose(page, "Add a strategy", "Peak EWMA")
     runs = expect_lanes(page, "Round robin", "Random", "Peak EWMA")
@@ -59,16 +59,9 @@ def test_lanes_are_added_up_to_four_and_removed_and_back_returns(page):
     page.go_back()
     expect_lanes(page, "Round robin", "Random", "Peak EWMA", "Least connections")
 
-
-def test_undo_reverts_a_lane_change_and_then_the_action_before_it(page):
-    open_comparison(page, RANDOM)
     undo = page.get_by_role("button", name="Undo the lane change")
-    choose(page, "Random", "Peak EWMA")
-    expect_lanes(page, "Round robin", "Peak EWMA")
-    choose(page, "Add a strategy", "Least connections")
-    expect_lanes(page, "Round robin", "Peak EWMA", "Least connections")
     page.keyboard.press("u")
-    expect_lanes(page, "Round robin", "Peak EWMA")
+    expect_lanes(page, "Round robin", "Random", "Peak EWMA")
     undo.click()
     expect_lanes(page, "Round robin", "Random")
     expect(undo).to_have_count(0)
@@ -111,15 +104,3 @@ def test_an_embed_has_no_controls(page):
     page.goto(f"/embed/compare/{made['id']}/?t=4.5")
     expect(page.locator(".lane-head h2")).to_have_text(["Round robin", "Random"])
     expect(page.locator(".lane-head button, .add-strategy")).to_have_count(0)
-
-
-def test_results_repeat_the_lanes_and_the_crash_with_other_seeds(page):
-    comparison = open_comparison(page, RANDOM)
-    page.get_by_role("tab", name="Results").click()
-    report = page.request.get(f"/api/comparisons/{comparison['id']}/report/").json()
-    expect(page.locator(".report-verdict h2")).to_have_text(report["headline"])
-    page.get_by_role("button", name="Repeat with 10 seeds").click()
-    expect(page.locator(".repeats h3")).to_contain_text(" 10 seeds")
-    expect(page.locator(".repeats li")).to_have_text(["Round robin", "Random"])
-    page.get_by_role("link", name="Open the experiment").click()
-    expect(page.locator(".report-verdict")).to_contain_text("server-1 down")

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.front.editor_page import drop, paste
 from tests.studies.edit.comparing import SHOP
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("no_autoplay")]
+pytestmark = pytest.mark.proof
 
 SEARCH_MS = 300_000
 COUNT_ACTIONS = """() => {
@@ -22,6 +22,14 @@ def choose(page):
     page.evaluate("window.actions += 1")  # the page does not see the browser's dialog
 
 
+def drop_file(page):
+    drop(page, {"shop.conf": SHOP})
+
+
+def paste_text(page):
+    paste(page, SHOP)
+
+
 def apply_remedy(page):
     page.locator(".edit-table td").get_by_role("button", name="%").nth(5).click()
     page.get_by_role("button", name="Apply", exact=True).click(timeout=SEARCH_MS)
@@ -31,9 +39,10 @@ def find_fix(page):
     page.get_by_role("button", name="Find a fix").click()
 
 
+@pytest.mark.soak_except("choose")
 @pytest.mark.parametrize(
     ("bring", "fix"),
-    [(choose, apply_remedy), (lambda page: drop(page, {"shop.conf": SHOP}), find_fix), (lambda page: paste(page, SHOP), apply_remedy)],
+    [(choose, apply_remedy), (drop_file, find_fix), (paste_text, apply_remedy)],
     ids=["choose", "drop", "paste"],
 )
 def test_two_actions_to_the_table_and_two_to_a_fix(page, bring, fix):
@@ -51,3 +60,11 @@ def test_two_actions_to_the_table_and_two_to_a_fix(page, bring, fix):
     assert 1 <= page.evaluate("actions") - to_table <= 2
     page.reload()
     expect(page.locator(".cm-line.is-changed").first).to_be_visible()
+
+
+@pytest.mark.parametrize("bring", [drop_file, paste_text])
+def test_the_home_page_opens_the_editor_with_the_file(page, bring):
+    page.goto("/")
+    expect(page.locator(".player")).to_be_visible()
+    bring(page)
+    expect(page.locator(".cm-content")).to_contain_text("upstream shop")

@@ -10,7 +10,7 @@ from tests.browser.forms import choose, post
 from tests.studies.edit.comparing import SHOP, write_log
 from tests.web.proxy_files import SECRET, TWO_UPSTREAMS, access_log
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("no_autoplay")]
+pytestmark = pytest.mark.proof
 
 TABLE_MS = 120_000
 LONG_FOLDER = "sites-" + "é" * 60
@@ -62,6 +62,9 @@ def test_configuration_and_log_to_changed_lines(page):
 
     page.get_by_role("tab", name="Results").click()
     expect(page.get_by_role("region", name="Prediction for the real system")).to_contain_text(re.compile(r"\d ms to \d"))
+    expect(page.locator(".prediction-lane.logged dt")).to_have_text(["p50", "p99", "mean"])
+    lefts = [name.bounding_box()["x"] for name in page.locator(".prediction-lane dt").all()]
+    assert lefts[:3] == lefts[3:6], "the logged latencies line up with the prediction"
     changes = page.get_by_role("region", name="Lines to change in your NGINX configuration")
     expect(changes.get_by_role("button", pressed=True)).to_contain_text(comparison["changes"][0]["title"])
     expect(changes.locator("ins")).to_have_text([re.compile(r"^\s*least_conn;$")])

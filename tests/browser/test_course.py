@@ -36,6 +36,7 @@ def expect_time(page, t_ns):
     page.wait_for_function(f"(share) => Math.abs({at} - share) < 1e-9", arg=share)
 
 
+@pytest.mark.usefixtures("autoplay")
 def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
     question = library.page(CONCEPT).question
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -46,16 +47,18 @@ def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
     expect_time(page, question.pause_ns)
     expect(page.get_by_text(question.explanation.en)).to_have_count(0)
     expect(page.locator(".scenario-name small").first).to_be_hidden()
+    page.emulate_media(reduced_motion="reduce")  # skips the playback of the rest
     answer(page, right=False)
     expect(page.locator(".predict-result")).to_have_text(f"Not what happened. {question.explanation.en}")
     expect_time(page, question.until_ns)
 
 
 def test_the_first_answer_is_kept_and_counts_as_progress(page):
-    page.emulate_media(reduced_motion="reduce")
     open_concept(page, f"/learn/{CONCEPT}/")
     with page.expect_response("**/api/course/answers/"):
         answer(page, right=True)
+    page.get_by_role("button", name="Ask me again").dispatch_event("click", {"detail": 2})  # a double click answers once
+    expect(page.locator(".predict-result")).to_contain_text(library.page(CONCEPT).question.explanation.en)
     page.get_by_role("button", name="Ask me again").click()
     expect(page.locator(".predict :checked")).to_have_count(0)
     expect_time(page, library.page(CONCEPT).question.pause_ns)
@@ -70,16 +73,7 @@ def test_the_first_answer_is_kept_and_counts_as_progress(page):
     expect(page.locator("[data-done]")).to_have_text(re.compile(r"^0 of "))
 
 
-def test_a_double_click_answers_once(page):
-    page.emulate_media(reduced_motion="reduce")
-    open_concept(page, f"/learn/{CONCEPT}/")
-    answer(page, right=True)
-    page.get_by_role("button", name="Ask me again").dispatch_event("click", {"detail": 2})
-    expect(page.locator(".predict-result")).to_contain_text(library.page(CONCEPT).question.explanation.en)
-
-
 def test_answering_by_keyboard_on_a_phone_keeps_the_focus_and_shows_the_verdict(page):
-    page.emulate_media(reduced_motion="reduce")
     page.set_viewport_size({"width": 390, "height": 640})
     open_concept(page, f"/learn/{CONCEPT}/")
     page.locator(".predict input").first.check()
@@ -92,7 +86,6 @@ def test_answering_by_keyboard_on_a_phone_keeps_the_focus_and_shows_the_verdict(
 
 
 def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
-    page.emulate_media(reduced_motion="reduce")
     page.route("**/api/course/answers/", lambda route: route.fulfill(status=503), times=2)
     open_concept(page, f"/learn/{CONCEPT}/")
     for right in (False, True):
@@ -125,7 +118,6 @@ def test_progress_kept_by_the_browser_moves_to_the_server(page):
 
 
 def test_the_back_button_shows_the_current_progress(page):
-    page.emulate_media(reduced_motion="reduce")
     page.goto("/learn/glossary/")  # pages are cached by cookie, and the first visit sets it
     page.goto("/learn/")
     open_concept(page, f"/learn/{CONCEPT}/")
@@ -146,9 +138,9 @@ def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
+@pytest.mark.soak_except("architecture", "load_balancer")  # the other tests draw a protocol
 @pytest.mark.parametrize("system", sorted(first_of_each_system()))
 def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system):
-    page.emulate_media(reduced_motion="reduce")
     page.set_viewport_size({"width": 390, "height": 844})
     open_concept(page, f"/learn/{first_of_each_system()[system]}/")
     page.wait_for_function(PAINTED)
@@ -162,31 +154,30 @@ def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
         expect(page.get_by_role("main").get_by_role("heading", level=3)).to_have_text([re.compile(f"^{term}")])
 
 
-def test_the_course_has_no_accessibility_violations(page):
+def test_the_course_has_no_accessibility_violations(page, views):
     page.goto("/learn/")
-    found = list(barriers(page))
+    found = list(barriers(page, views=views))
     page.goto("/learn/glossary/")
     page.get_by_role("searchbox").fill("raft")  # the entries are all alike
-    found += barriers(page)
+    found += barriers(page, views=views)
     open_concept(page, f"/learn/{CONCEPT}/")
-    found += barriers(page)
+    found += barriers(page, views=views)
     answer(page, right=False)
     expect(page.locator(".predict-result")).to_contain_text("Not what happened.")
-    assert [*found, *barriers(page)] == []
+    assert [*found, *barriers(page, views=views)] == []
 
 
-def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page, site):
+def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page, site, views):
     requested = []
     note = lambda request: requested.append(request.url)  # noqa: E731
     page.on("request", note)
-    page.emulate_media(reduced_motion="reduce")
     open_concept(page, f"{site}en/concept-{CONCEPT}.html")
     page.wait_for_function(PAINTED)
     answer(page, right=True)
     page.locator("[data-scenario] a").first.click()
     page.locator(".story-title").last.click()
     expect(page.locator(".story-offer")).to_be_visible()
-    found = list(barriers(page))
+    found = list(barriers(page, views=views))
     page.set_viewport_size({"width": 1440, "height": 900})
     page.get_by_role("link", name="中文").click()
     expect(page.locator(".story-back")).to_contain_text("领导者选举")
@@ -196,7 +187,7 @@ def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page,
     expect(page.locator(".predict-result")).to_contain_text("Correct.")
     page.get_by_role("link", name="Needs a server: how to get one").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("This needs a distviz server")
-    found += barriers(page)
+    found += barriers(page, views=views)
     page.goto(site)
     page.set_viewport_size({"width": 1440, "height": 900})
     page.get_by_role("link", name="中文").click()

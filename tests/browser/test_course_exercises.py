@@ -20,14 +20,14 @@ def choose(page, right):
     expect(page.locator(".blamed").first).to_contain_text(choice.code.splitlines()[0].strip())
 
 
-def test_the_fix_appears_after_the_first_answer_which_is_kept(page):
+def test_the_fix_appears_after_the_first_answer_which_is_kept(page, views):
     page.set_viewport_size({"width": 390, "height": 844})
     page.route("**/api/course/answers/", lambda route: route.fulfill(status=503), times=1)
     page.goto(f"/learn/{KEY}/")
     page.get_by_role("button", name="Check my answer").click()  # without a choice
     choose(page, right=False)
     expect(page.locator("[data-revealed]:visible")).to_have_count(0)
-    found = list(barriers(page))
+    found = list(barriers(page, views=views))
     page.get_by_role("button", name="Check my answer").click()
     expect(page.locator(".exercise-fix del").first).to_be_visible()
     expect(page.get_by_text("Your answer could not be saved.")).to_be_visible()
@@ -37,7 +37,7 @@ def test_the_fix_appears_after_the_first_answer_which_is_kept(page):
     expect(page.locator("[data-done]")).to_have_text(re.compile("^1 of "))
     page.reload()
     expect(page.locator(".predict-verdict")).to_have_text("That is not the cause.")
-    assert [*found, *barriers(page)] == []
+    assert [*found, *barriers(page, views=views)] == []
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 

@@ -244,8 +244,8 @@ def test_deep_links_and_the_navigation_on_a_phone(page):
     assert {name for name in ids if "_" not in name} <= PAGE_IDS
 
 
-def test_the_page_has_no_accessibility_violations(page):
+def test_the_page_has_no_accessibility_violations(page, views):
     asked = open_lesson(page)[1]
-    found = list(barriers(page))
+    found = list(barriers(page, views=views))
     button(asked, "It stays empty").click()
-    assert [*found, *barriers(page)] == []
+    assert [*found, *barriers(page, views=views)] == []

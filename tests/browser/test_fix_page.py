@@ -13,7 +13,7 @@ from tests.browser.forms import post
 from tests.browser.layout import DETECTOR, WIDTH, faults
 from tests.web.fixes import FIXES, NGINX, SMALL
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("no_autoplay")]
+pytestmark = pytest.mark.proof
 
 FILE = {"name": "shop.conf", "mimeType": "text/plain", "buffer": NGINX}
 
@@ -29,8 +29,7 @@ def open_search(button: Locator) -> str:
     return button.page.url.split("/")[4]
 
 
-def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_again(page: Page) -> None:
-    page.add_init_script(DETECTOR)
+def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_again(page: Page, views: list[tuple]) -> None:
     page.goto("/runs/")
     headers = {"X-CSRFToken": next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")}
     scenario = page.request.post("/api/recordings/proxy-config/", multipart={"file": FILE, "upstream": "shop"}, headers=headers).json()
@@ -49,12 +48,13 @@ def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_aga
     with page.expect_download() as download:
         find_button(page, "Download").click()
     assert re.search(rf"^\+\s*{re.escape(added)}", Path(download.value.path()).read_text(encoding="utf-8"), re.MULTILINE)
-    assert list(barriers(page, {"include": [["dialog[open]"]]})) == []
+    assert list(barriers(page, {"include": [["dialog[open]"]]}, views=views)) == []
     page.keyboard.press("Escape")
 
     page.locator("#fix-checks").click()
     page.locator('[data-cell="own/errors"]').click()
-    assert [*faults(page), *barriers(page)] == []
+    page.evaluate(f"() => {{ {DETECTOR} }}")
+    assert [*faults(page), *barriers(page, views=views)] == []
     assert page.evaluate(WIDTH) == 390
     assert page.locator(".stress-cell").evaluate_all("(cells) => cells.every((cell) => cell.getBoundingClientRect().right < 390)")
     find_button(page, "Watch before and after").click()

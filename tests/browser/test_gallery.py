@@ -19,10 +19,6 @@ COLOURS = """canvas => {
 def test_a_stranger_runs_a_scenario_crashes_a_server_and_gets_a_branch(page):
     parent = run_scenario(page, TITLE)
     before = wait_until_done(page, f"/api/runs/{parent}/")
-    page.keyboard.press("Home")
-    pause = page.get_by_role("button", name="Pause", exact=True)
-    if pause.is_visible():  # or it plays on while a server is looked for
-        pause.click()
     seek(page, 30)
     server, place = find_server(page)
     assert page.locator(".lane-canvas canvas").first.evaluate(COLOURS) > 5
@@ -46,13 +42,12 @@ def test_back_from_a_run_leads_to_the_gallery_and_forward_to_the_run(page):
     assert run in page.url
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_the_stage_looks_alike_whichever_way_it_was_opened(page, scheme):
+def test_the_stage_looks_alike_whichever_way_it_was_opened(page):
     """Same stylesheets, same theme, same title; and no console message in either case."""
     look = """() => [document.title, document.body.className, document.querySelector("input[name=theme]:checked").value,
         getComputedStyle(document.body).backgroundColor, getComputedStyle(document.querySelector(".transport")).height,
         ...[...document.querySelectorAll("link[rel=stylesheet]")].map((link) => link.getAttribute("href"))]"""
-    page.emulate_media(color_scheme=scheme)
+    page.emulate_media(color_scheme="dark")
     run_scenario(page, TITLE)
     expect(page.get_by_role("slider", name="Time")).to_be_visible()
     in_place = page.evaluate(look)

@@ -10,6 +10,7 @@ from tests.browser.conftest import run_id, wait_until_done
 pytestmark = pytest.mark.proof
 
 
+@pytest.mark.usefixtures("autoplay")
 def test_crashing_a_server_on_home_page_opens_a_branch(page):
     page.goto("/")
     page.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()

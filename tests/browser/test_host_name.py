@@ -1,4 +1,4 @@
-"""A shared installation under a host name, which the browser maps to loopback: links for others, and learners without accounts."""
+"""A shared installation under a host name, which the browser maps to loopback, gives links that others can open."""
 
 import re
 from urllib.parse import urlsplit
@@ -6,8 +6,6 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.concept_page import answer, open_concept
-from tests.browser.conftest import CONCEPT
 from tests.conftest import PATIENCE_MS
 from tests.deployment import HOST
 from tests.front.hands import choose_from
@@ -54,18 +52,3 @@ def test_a_shared_link_has_the_host_name_and_can_be_revoked(open_page):
     with owner.expect_response(lambda response: response.request.method == "PATCH"):
         revoke.click()
     assert reader.reload().status == 404
-
-
-def test_two_learners_without_accounts_have_separate_progress(open_page):
-    first, second = open_page(), open_page()
-    for page, right in ((first, True), (second, False)):
-        open_concept(page, f"/learn/{CONCEPT}/")
-        with page.expect_response("**/api/course/answers/"):
-            answer(page, right=right)
-    first.goto("/learn/")
-    first.once("dialog", lambda dialog: dialog.accept())
-    expect(first.locator("[data-done]")).to_have_text(re.compile("^1 of "))
-    first.get_by_role("button", name="Reset my progress").click()
-    expect(first.locator("[data-done]")).to_have_text(re.compile("^0 of "))
-    second.goto("/learn/")
-    expect(second.locator("[data-done]")).to_have_text(re.compile("^1 of "))

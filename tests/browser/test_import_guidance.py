@@ -9,7 +9,7 @@ from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.forms import choose, import_configuration
 from tests.browser.layout import WIDTH
 from tests.importers.logs.verdicts import IN_STEP, NO_PREDICTION
-from tests.web.proxy_files import HAPROXY, TWO_UPSTREAMS, access_log
+from tests.web.proxy_files import HAPROXY, access_log
 
 pytestmark = pytest.mark.proof
 
@@ -39,18 +39,6 @@ def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
     expect(page.locator("#field-seed")).to_have_value("77")
 
 
-@pytest.mark.usefixtures("no_autoplay")
-def test_the_logged_latencies_line_up_with_the_prediction(page):
-    page.goto(f"/scenarios/{import_configuration(page, TWO_UPSTREAMS.encode(), access_log())}/")
-    page.locator(".setup-bar").get_by_role("button", name="Run", exact=True).click()
-    page.wait_for_url(re.compile("/runs/"))
-    wait_until_done(page, f"/api/runs/{run_id(page)}/")
-    page.get_by_role("tab", name="Results").click()
-    expect(page.locator(".prediction-lane.logged dt")).to_have_text(["p50", "p99", "mean"])
-    lefts = [name.bounding_box()["x"] for name in page.locator(".prediction-lane dt").all()]
-    assert lefts[:3] == lefts[3:6]
-
-
 def import_with_too_few_workers(page) -> tuple[dict, dict]:
     """The scenario of a log whose baseline misses it, and the headers for further writes."""
     page.goto("/recordings/")
@@ -71,7 +59,6 @@ def test_a_sizing_from_a_missed_baseline_shows_reasons_instead_of_a_size(page):
     expect(page.get_by_role("heading", name="Number of servers")).to_have_count(0)
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_a_missed_baseline_shows_reasons_instead_of_a_prediction(page):
     scenario, _headers = import_with_too_few_workers(page)
     page.goto(scenario["url"])

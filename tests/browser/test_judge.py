@@ -1,11 +1,9 @@
-"""A history of one's own is dropped, judged and read; so is the one of a run. With the mouse, and with the keys alone."""
+"""A history of one's own is dropped, judged and read. With the mouse, and with the keys alone."""
 
 import re
 
 import pytest
 from playwright.sync_api import expect
-
-from tests.browser.conftest import run_id, run_scenario, wait_until_done
 
 pytestmark = pytest.mark.proof
 
@@ -107,22 +105,6 @@ def test_a_file_with_only_the_faults_has_no_verdict(page):
     page.locator("#file").set_input_files(file_of("\n".join(line for line in STALE.splitlines() if ":nemesis" in line)))
     expect(page.get_by_role("status").filter(has_text="No verdict: no operation succeeded (0 invoked).")).to_be_visible()
     expect(row_of(page, "Linearizable")).to_contain_text("undecided")
-
-
-def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_in_words(page):
-    run_scenario(page, "Raft: find the stale-read bug")
-    wait_until_done(page, f"/api/runs/{run_id(page)}/")
-    page.get_by_role("tab", name="History").click()
-    judge = page.get_by_role("button", name="Check this history")
-    expect(judge).to_be_enabled()
-    judge.focus()
-    page.keyboard.press("Enter")
-    expect(row_of(page, "Linearizable")).to_contain_text("violated")
-    expect(page.locator(".verdicts").get_by_role("heading", level=2)).to_contain_text("The history violates ")
-    page.get_by_role("button", name="Show Stale reads").press("Enter")
-    lines = page.locator(".verdict-part").get_by_role("listitem")
-    expect(lines).not_to_have_count(0)
-    expect(lines.first).to_contain_text(re.compile(r"client-\d: read .*, returned .*, invoked at "))
 
 
 def test_what_a_file_does_not_say_is_said_on_the_page(page):

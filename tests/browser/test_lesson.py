@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import run_id, run_scenario, seek
+from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.conftest import PATIENCE_MS
 from tests.front.hands import choose_from
 
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.proof
 @pytest.fixture
 def others(page, kept):
     """Pages for two students, each in a separate browser context."""
-    contexts = [kept.browser.new_context(**kept.options) for _ in range(2)]
+    contexts = [kept.browser.new_context(**kept.options, reduced_motion="reduce") for _ in range(2)]
     pages = [context.new_page() for context in contexts]
     for student in pages:
         student.set_default_timeout(PATIENCE_MS)
@@ -50,7 +50,8 @@ def crash_a_server(page: Page) -> None:
 def test_students_follow_branch_off_and_reconnect(page, others):
     curious, unlucky = others
     run = run_scenario(page, "Raft: figure 8 without the commit rule")
-    page.get_by_role("button", name="Pause").click()
+    wait_until_done(page, f"/api/runs/{run}/")
+    seek(page, 1)
     choose_from(page, "Share", "Present to a class")
     code = page.locator(".lesson-large").inner_text()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()

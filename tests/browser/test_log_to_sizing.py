@@ -42,12 +42,8 @@ def ingress_log(file: Path) -> None:
     file.write_text(KINDS["ingress-nginx"].text(requests))
 
 
-def test_recording_pages_fit_mobile_viewport(page, tmp_path):
-    ingress_log(tmp_path / "ingress.log")
+def check_preview_on_a_phone(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 844})
-    page.goto("/recordings/")
-    page.locator("#file").set_input_files(tmp_path / "ingress.log")
-    page.get_by_label("Current number of servers").fill("15")
     name = page.get_by_role("rowheader", name="Replay", exact=True)
     expect(name).to_be_visible()
     assert name.evaluate("(cell) => cell.scrollWidth <= cell.offsetWidth"), "it does not lie over the number beside it"
@@ -55,10 +51,6 @@ def test_recording_pages_fit_mobile_viewport(page, tmp_path):
     expect(page.get_by_role("rowheader", name="GET /checkout")).to_be_visible()
     page.locator(".import-report summary").click()
     expect(page.get_by_role("row", name="$request_time used The request duration.")).to_be_visible()
-    assert page.evaluate(WIDTH) == 390
-    page.get_by_role("button", name="Import", exact=True).click()
-    page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
-    page.get_by_text("Requests by endpoint").click()
     assert page.evaluate(WIDTH) == 390
 
 
@@ -71,8 +63,11 @@ def test_ingress_log_to_sizing_report_with_calibration_and_slo(page, tmp_path):
     expect(page.get_by_label("Format", exact=True)).to_have_value("ingress_nginx")
     hand.type("Current number of servers", "15")
     expect(page.locator(".calibration")).to_contain_text(re.compile("on 15 servers.* matches latencies that it was not fitted to"))
+    check_preview_on_a_phone(page)
     hand.click("button", "Import")
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
+    page.get_by_text("Requests by endpoint").click()
+    assert page.evaluate(WIDTH) == 390
     hand.click("link", "How many servers are needed?")
     hand.type("Latency threshold", "400")
     hand.click("button", "Find the number of servers")

@@ -12,7 +12,7 @@ from tests.browser.forms import post
 pytestmark = pytest.mark.proof
 
 
-def test_a_row_is_searched_renamed_shared_and_deleted(page):
+def test_a_row_is_searched_renamed_shared_and_deleted(page, views):
     page.goto("/runs/")
     post(page, "/api/runs/", scenario="calm")
     run = post(page, "/api/runs/", scenario="paxos-duel")
@@ -28,7 +28,7 @@ def test_a_row_is_searched_renamed_shared_and_deleted(page):
     page.get_by_role("button", name="1 run, 1 branch").press("Space")
     expect(rows.get_by_role("listitem").filter(has_text="last opened")).to_contain_text("Crash acceptor-1 at 1 ms")
     expect(page.get_by_role("button", name="1 run, 1 branch")).to_be_focused()
-    assert list(barriers(page)) == []
+    assert list(barriers(page, views=views)) == []
 
     dialog = page.get_by_role("dialog")
     page.get_by_role("button", name="Rename…").click()

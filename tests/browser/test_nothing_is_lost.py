@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Browser, BrowserContext, Locator, Page, WebError, expect
 
 from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.page_api import posted
@@ -18,16 +18,31 @@ DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": 
 POOL = {"servers": 2, "rate_per_s": 5, "service_ms": 50}
 
 
-@pytest.fixture
-def tab(browser: Browser, stack: Stack) -> Iterator[Page]:
-    """A page that can open others. The browser logs a 409 to the console, so only exceptions fail the test."""
+@pytest.fixture(scope="module")
+def window(browser: Browser, stack: Stack) -> Iterator[BrowserContext]:
+    """The tests share it, since a new browser context loads and compiles every module again."""
     with browser.new_context(base_url=stack.url, viewport={"width": 1440, "height": 900}, reduced_motion="reduce") as context:
-        errors: list[object] = []
         context.set_default_timeout(PATIENCE_MS)
-        context.on("weberror", lambda error: errors.append(error.error))
-        page = context.new_page()
-        page.goto("/accounts/login/")
-        yield page
+        yield context
+
+
+@pytest.fixture
+def tab(window: BrowserContext) -> Iterator[Page]:
+    """A new visitor's page that can open others. The browser logs a 409 to the console, so only exceptions fail the test."""
+    errors: list[object] = []
+
+    def note(error: WebError) -> None:
+        errors.append(error.error)
+
+    window.on("weberror", note)
+    window.clear_cookies()
+    page = window.new_page()
+    page.goto("/accounts/login/")
+    page.evaluate("localStorage.clear()")
+    yield page
+    for opened in window.pages:
+        opened.close()
+    window.remove_listener("weberror", note)
     assert errors == []
 
 
@@ -75,6 +90,7 @@ def test_a_comparison_is_saved_with_its_lanes(tab: Page) -> None:
     assert [run["config"] for run in runs] == [run["config"] for run in comparison["runs"]]
 
 
+@pytest.mark.soak_except("5")
 @pytest.mark.parametrize("seed", ["1", "5"])
 def test_a_form_that_is_filled_in_from_a_run_asks_before_it_replaces_a_newer_version(tab: Page, seed: str) -> None:
     scenario = posted(tab, "/api/scenarios/", {"document": DOCUMENT})

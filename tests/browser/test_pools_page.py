@@ -17,7 +17,7 @@ def read_id(page: Page) -> str:
     return page.url.split("/")[4]
 
 
-def test_the_pools_lead_to_the_strategies_of_one(page: Page) -> None:
+def test_the_pools_lead_to_the_strategies_of_one(page: Page, views: list[tuple]) -> None:
     page.goto(post(page, "/api/stress-tests/", scenario=import_configuration(page, NGINX.encode()))["url"])
     expect(page.locator(".stress-pool-name")).to_have_text(["shop", "admin"])
     post(page, f"/api/experiments/{read_id(page)}/cancel/")
@@ -26,7 +26,7 @@ def test_the_pools_lead_to_the_strategies_of_one(page: Page) -> None:
     wait_until_done(page, f"/api/stress-tests/{whole['id']}/")
     page.goto(whole["url"])
     expect(page.get_by_role("list", name="Pools that are not tested")).to_contain_text("old")
-    assert list(barriers(page)) == []
+    assert list(barriers(page, views=views)) == []
     page.get_by_role("button", name="admin").press("Enter")
     page.wait_for_url(re.compile("#from="))
     expect(page.locator(".stress-of-pool b")).to_have_text("admin")

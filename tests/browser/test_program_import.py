@@ -12,7 +12,7 @@ from tests.maelstrom.recorded_runs import digest_today, path_of
 pytestmark = pytest.mark.proof
 
 
-def test_a_run_is_imported_submitted_and_shown_as_unverified(page):
+def test_a_run_is_imported_submitted_and_shown_as_unverified(page, views):
     page.goto("/runs/")
     page.get_by_label("Import a run").set_input_files({"name": "run.json", "mimeType": "application/json", "buffer": b"{}"})
     expect(page.get_by_text('format must be "distviz-run/1"')).to_be_visible()
@@ -39,4 +39,4 @@ def test_a_run_is_imported_submitted_and_shown_as_unverified(page):
     expect(page.get_by_role("row", name="broadcast.py")).to_contain_text(re.compile("Ada.*Invalid.*Unverified", re.DOTALL))
     page.reload()
     page.get_by_text("See the class as a learner").click()
-    assert [*barriers(page)] == []
+    assert [*barriers(page, views=views)] == []

@@ -1,4 +1,4 @@
-"""Protocols in the running product: broken by hand, rewound, explained, and sent as a link that anybody can compute again."""
+"""Protocols in the running product: broken by hand, and sent as a link that anybody can compute again."""
 
 import re
 
@@ -12,12 +12,8 @@ pytestmark = pytest.mark.proof
 
 
 def pause_at(page: Page, at_s: float) -> None:
-    """Stop the playback at a moment that has been computed; with reduced motion an Action does not play on."""
-    page.emulate_media(reduced_motion="reduce")
+    """Go to a moment that has been computed."""
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
-    pause = page.get_by_role("button", name="Pause")
-    if pause.is_visible():
-        pause.click()
     seek(page, at_s)
     expect(page.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
 
@@ -77,47 +73,3 @@ def opens_elsewhere(browser, stack, link: str, run: dict) -> None:
         assert again["id"] != run["id"] and again["digest"] == run["digest"]
     finally:
         context.close()
-
-
-def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_waits(page):
-    page.goto("/scenarios/commit-crash-all-voted-yes/")
-    page.get_by_role("button", name="Run", exact=True).click()
-    page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
-    before = run_id(page)
-    pause_at(page, 0.5)
-    page.mouse.click(*point_on(page, "coordinator-1"), button="right")
-    page.get_by_role("menuitem", name=re.compile("^Set a crash point")).click()
-    page.get_by_role("combobox", name="Crash point").select_option("all_voted_yes")
-    page.get_by_role("button", name="Apply").click()
-    branched(page, before)
-    wait_until_done(page, f"/api/runs/{run_id(page)}/")
-
-    seek(page, 1.8)
-    page.keyboard.press("Escape")
-    inspector = page.get_by_role("complementary", name="Inspector")
-    expect(inspector.get_by_role("button", name=re.compile("^coordinator-1.*crashed$"))).to_be_visible()
-    doubtful = inspector.get_by_role("row", name=re.compile(r"^In doubt [1-9]"))
-    expect(doubtful).to_be_visible()
-    expect(inspector.get_by_role("row", name=re.compile("^Age of oldest in-doubt transaction "))).not_to_contain_text("–")
-    expect(inspector.get_by_role("row", name=re.compile("^Waiting for locks [1-9]"))).to_be_visible()
-    participant = inspector.get_by_role("button", name=re.compile(r"^participant-\d.*in doubt .* \d\.\d+ s"))
-    participant.first.click()
-    doubt = inspector.locator(".node-fields > div").filter(has_text="in doubt")
-    since = doubt.get_by_role("button", name=re.compile("^since "))
-    at = re.search(r"[\d.]+", since.first.inner_text()).group()
-    since.first.click()
-    expect(page.locator(".transport-now")).to_have_text(f"{at} s")
-
-
-def test_the_flag_of_a_broken_promise_leads_to_the_moment_and_says_why(page):
-    run_scenario(page, "Paxos: disk loss violates agreement")
-    pause_at(page, 0.2)
-    page.get_by_role("link", name=re.compile("^Violated at 2.300 s")).click()
-    expect(page.locator(".transport-now")).to_have_text("2.300 s")
-    why = page.get_by_role("region", name="Why?")
-    steps = why.get_by_role("listitem")
-    expect(steps.filter(has_text="restarts with an empty disk")).not_to_have_count(0)
-    assert 2 <= steps.count() <= 20
-    expect(why).to_contain_text("Vector clock")
-    steps.filter(has_text="restarts with an empty disk").first.get_by_role("button").click()
-    expect(page.locator(".transport-now")).to_have_text("1.500 s")

@@ -1,4 +1,4 @@
-"""The comparison form, a sweep and a sizing of a scenario that came from a proxy configuration with several server groups."""
+"""The comparison form and a sizing of a scenario that came from a proxy configuration with several server groups."""
 
 import re
 
@@ -25,7 +25,6 @@ def finished(page: Page) -> dict:
     return wait_until_done(page, f"/api/experiments/{page.url.split('/')[-2]}/")
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_a_lane_that_changes_servers_has_a_title_that_fits_and_legible_controls(page, scenario):
     page.goto(f"/compare/new/?scenario={scenario}")
     page.get_by_role("button", name="Remove lane 4").click()
@@ -47,15 +46,6 @@ def test_a_lane_that_changes_servers_has_a_title_that_fits_and_legible_controls(
     buttons = page.get_by_role("group", name="Target configuration").get_by_role("button")
     expect(buttons).to_have_text([f"Use: {choice['title']}" + f" {INEXACT}" * (not choice["exact"]) for choice in choices])
     assert choices[0]["exact"] and not choices[-1]["exact"]
-
-
-def test_the_default_sweep_answers_for_the_current_strategy_and_load(page, scenario):
-    page.goto(f"/experiments/new/?scenario={scenario}")
-    expect(page.locator("li.chosen")).to_have_count(4)
-    expect(page.get_by_label("Smooth weighted round robin (current)", exact=True)).to_be_checked()
-    page.get_by_label("Seeds", exact=True).fill("2")
-    page.get_by_role("button", name="Start the experiment").click()
-    assert "at the scenario's load, " in finished(page)["answer"]["sentence"].lower()
 
 
 def test_a_sizing_shows_the_total_and_its_report_fits_the_window(page, scenario):

@@ -1,4 +1,4 @@
-"""The questions in the workbench's inspector, and the page of a recovery map."""
+"""From the workbench's inspector to the page of a recovery map. test_workbench.py sizes a component."""
 
 import re
 
@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_id, wait_until_done
 from tests.browser.layout import DETECTOR, faults
 from tests.browser.page_api import posted
-from tests.studies.questions import shop, storm
+from tests.studies.questions import storm
 
 pytestmark = pytest.mark.proof
 
@@ -22,22 +22,6 @@ def open_run(page: Page, document: dict) -> None:
     page.goto(run["url"])
 
 
-@pytest.mark.usefixtures("no_autoplay")
-def test_the_database_is_sized_in_the_inspector(page):
-    open_run(page, shop())
-    page.get_by_role("button", name="How much load can it take?").click()
-    expect(page.locator(".question-sentence")).to_contain_text("db saturates first", timeout=COMPUTING_MS)
-    page.locator('.diagram-card[data-part="db"]').click()
-    page.get_by_role("button", name="How many do I need?").click()
-    expect(page.locator(".question-sentence")).to_have_text("With cache-0 down, db needs 6 cores; it has 1.", timeout=COMPUTING_MS)
-    before = run_id(page)
-    page.get_by_role("button", name="Use 6 cores").click()
-    expect(page).not_to_have_url(re.compile(before))
-    wait_until_done(page, f"/api/runs/{run_id(page)}/")
-    assert page.request.get(f"/api/runs/{run_id(page)}/summary/").json()["served"]
-
-
-@pytest.mark.usefixtures("no_autoplay")
 def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
     page.add_init_script(DETECTOR)
     open_run(page, storm())

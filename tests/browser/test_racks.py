@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.front.hands import box_of
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak  # it plays in real time; tests/front/test_stage_racks.py has each step
 
 TITLE = "HDFS: rack failure and re-replication"
 
@@ -26,6 +26,7 @@ def title_of_rack(page: Page, node: str) -> tuple[float, float]:
     raise AssertionError(f"no rack above {node} answered to a click")
 
 
+@pytest.mark.usefixtures("autoplay")
 def test_a_rack_is_lost_by_hand_and_its_blocks_come_back(page):
     parent = run_scenario(page, TITLE)
     wait_until_done(page, f"/api/runs/{parent}/")

@@ -8,13 +8,14 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
+from tests.browser.conftest import seek
+from tests.browser.shared_runs import shared_run
 from tests.conftest import PATIENCE_MS
 from tests.front.hands import choose_from
 
 pytestmark = pytest.mark.proof
 
-SCENARIO, BROKEN_S = "Raft: figure 8 without the commit rule", 4.12
+SCENARIO, BROKEN_S = "raft-figure-8-broken", 4.12
 ACTING = re.compile(
     "^(Actions|Group actions|Heal|Compare|Undo|Share|Cancel|Go to the parent|Draw a network partition|Partition|Crash|Inject)"
 )
@@ -64,8 +65,7 @@ def leads_through_the_run(stage) -> None:
 
 
 def test_exported_html_plays_offline(page, quiet, tmp_path):
-    run_scenario(page, SCENARIO)
-    wait_until_done(page, f"/api/runs/{run_id(page)}/")
+    page.goto(f"/runs/{shared_run(page, SCENARIO)}/")
     choose_from(page, "Share", "Save as a file")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save as a single HTML file").click()
@@ -87,10 +87,7 @@ def test_exported_html_plays_offline(page, quiet, tmp_path):
 
 
 def test_run_embeds_in_cross_origin_iframe(page, quiet, stack, elsewhere):
-    run_scenario(page, SCENARIO)
-    run = run_id(page)
-    token = page.locator("input[name=csrfmiddlewaretoken]").first.get_attribute("value")
-    assert page.request.patch(f"/api/runs/{run}/", data={"visibility": "unlisted"}, headers={"X-CSRFToken": token, "Referer": page.url}).ok
+    run = shared_run(page, SCENARIO)
     folder, address = elsewhere
     for name, frames in (("blog", (f"embed/runs/{run}/?t={BROKEN_S}&speed=0.5", f"embed/runs/{NOBODY}/")), ("trap", (f"runs/{run}/",))):
         (folder / f"{name}.html").write_text(

@@ -11,7 +11,7 @@ from tests.browser.forms import choose, import_configuration, post
 from tests.studies.questions import single
 from tests.web.proxy_files import HAPROXY, access_log
 
-pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("no_autoplay")]
+pytestmark = pytest.mark.proof
 POOL = {"servers": 3, "rate_per_s": 20, "service_ms": 50}
 
 

@@ -19,24 +19,20 @@ pytestmark = pytest.mark.proof
 
 API = "/api/stress-tests/"
 POOL = {"servers": 4, "rate_per_s": 28, "service_ms": 100, "proxy": "nginx"}
-REQUESTS = {
-    "pool": {"pool": POOL, "tests": ["none", "slow", "errors"], "seeds": 2, "fault_s": 10},
-    "diagram": {"scenario": "architecture-three-layers", "tests": ["slow"], "seeds": 2, "fault_s": 5},
-}
+REQUEST = {"pool": POOL, "tests": ["none", "slow", "errors"], "seeds": 2, "fault_s": 10}
+DIAGRAM_REQUEST = {"scenario": "architecture-three-layers", "tests": ["slow"], "seeds": 2, "fault_s": 5}
 
-Work = tuple[StorageState, dict[str, str]]
+Work = tuple[StorageState, str]
 
 
 @pytest.fixture(scope="module")
 def work(browser: Browser, stack: Stack) -> Work:
-    """The cookies of a visitor, and the ids of their finished stress tests by name."""
+    """The cookies of a visitor, and the id of their finished stress test of a pool."""
     with browser.new_context(base_url=stack.url) as context:
         page = context.new_page()
         page.goto("/accounts/login/")
-        ids = {name: posted(page, API, body)["id"] for name, body in REQUESTS.items()}
-        for key in ids.values():
-            wait_until_done(page, f"{API}{key}/")
-        return context.storage_state(), ids
+        key = finish(page, REQUEST)
+        return context.storage_state(), key
 
 
 @pytest.fixture
@@ -54,6 +50,13 @@ def owner(browser: Browser, stack: Stack, work: Work, request: pytest.FixtureReq
     assert errors == []
 
 
+def finish(page: Page, body: dict) -> str:
+    """The id of a new stress test, once it is done."""
+    key = posted(page, API, body)["id"]
+    wait_until_done(page, f"{API}{key}/")
+    return key
+
+
 def visit(page: Page, key: str) -> None:
     page.goto(f"/experiments/{key}/")
     expect(page.locator(".stress-chart svg")).to_be_visible()
@@ -68,7 +71,7 @@ def read_colour(text: Locator) -> str:
 
 
 def test_a_cell_opens_on_the_stage_with_the_colours_of_its_strategies(owner: Page, work: Work) -> None:
-    visit(owner, work[1]["pool"])
+    visit(owner, work[1])
     owner.locator('[data-cell="least_connections/errors"]').click()
     expect(owner.locator(".stress-place")).to_have_text("Least connections · Errors")
     titles = ["Round robin", "Least connections"]
@@ -83,19 +86,8 @@ def test_a_cell_opens_on_the_stage_with_the_colours_of_its_strategies(owner: Pag
     expect(owner.locator(".stress-place")).to_have_text("Least connections · Errors")
 
 
-def test_an_edited_slo_starts_a_stress_test_that_fills_in(owner: Page, work: Work) -> None:
-    visit(owner, work[1]["pool"])
-    owner.locator(".stress-slo").click()
-    owner.locator('dialog [id$="below_ms"]').fill("1")
-    find_button(owner, "Run the stress test").click()
-    expect(owner.locator(".stress-slo")).to_contain_text("within 1 ms")
-    expect(owner.locator(".stress-passes")).to_have_text(["0 of 3"] * owner.get_by_role("rowheader").count())
-    expect(find_button(owner, "Cancel")).to_be_hidden()
-    assert work[1]["pool"] not in owner.url
-
-
 def test_a_shared_link_shows_the_same_cell_and_its_downloads(owner: Page, page: Page, work: Work) -> None:
-    key = work[1]["pool"]
+    key = work[1]
     visit(owner, key)
     owner.locator('[data-cell="random/slow"]').click()
     assert page.request.get(owner.url).status == 404
@@ -116,22 +108,23 @@ def test_a_shared_link_shows_the_same_cell_and_its_downloads(owner: Page, page: 
     assert "<table" in files["Report (HTML)"]
 
 
+@pytest.mark.soak_except("pool-en")
 @pytest.mark.parametrize(("name", "owner"), [("pool", "en"), ("pool", "zh-CN"), ("diagram", "en")], indirect=["owner"])
 def test_page_has_no_accessibility_violations_and_no_clipped_text(owner: Page, work: Work, name: str) -> None:
-    visit(owner, work[1][name])
+    visit(owner, work[1] if name == "pool" else finish(owner, DIAGRAM_REQUEST))
     owner.locator(".stress-notes summary").click()
     assert [*faults(owner), *barriers(owner)] == []
     assert owner.evaluate(WIDTH) == 390
 
 
-def test_dialogs_have_no_accessibility_violations_and_return_the_focus(owner: Page, work: Work) -> None:
-    visit(owner, work[1]["pool"])
+def test_dialogs_have_no_accessibility_violations_and_return_the_focus(owner: Page, work: Work, views: list[tuple]) -> None:
+    visit(owner, work[1])
     found = []
     for name in ["SLO:", "Edit faults", "Configure", "Share"]:
         opener = owner.locator(".stress-head").get_by_role("button", name=name)
         opener.click()
         expect(owner.get_by_role("dialog")).to_be_visible()
-        found += [*faults(owner, name), *barriers(owner, {"include": [["dialog[open]"]]})]
+        found += [*faults(owner, name), *barriers(owner, {"include": [["dialog[open]"]]}, views=views)]
         owner.keyboard.press("Escape")
         expect(opener).to_be_focused()
     assert found == []

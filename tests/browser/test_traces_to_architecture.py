@@ -10,6 +10,7 @@ from tests.importers.traces.written import Piece, numbered, otlp
 pytestmark = pytest.mark.proof
 
 
+@pytest.mark.usefixtures("autoplay")
 def test_imported_traces_open_as_a_scenario_and_run(page, tmp_path):
     requests = [
         Piece(

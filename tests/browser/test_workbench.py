@@ -48,9 +48,9 @@ def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
     run = saved(page)
     assert int(page.evaluate("sessionStorage.gestures")) == 14  # of at most 16
     assert run["summary"]["served"] and all(component["answered"] for component in run["summary"]["parts"][1:])
+    seek(page, 10)
     expect(status(page)).to_contain_text("Healthy")
 
-    seek(page, 10)
     part(page, "cache").click()
     edited(page, page.get_by_role("button", name="Crash cache", exact=True).click)
     seek(page, 40)
@@ -65,7 +65,6 @@ def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
     expect(effect).to_contain_text(re.compile(r"failed \d+\s% → 0(\.\d)?\s%cost per hour .* →"))
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_positions_names_and_unfinished_components_survive_a_reload_without_a_rerun(page):
     web_shop(page)
     part(page, "checkout").dblclick()
@@ -84,7 +83,6 @@ def test_positions_names_and_unfinished_components_survive_a_reload_without_a_re
     assert middle(part(page, "cache"))[1] < middle(part(page, "catalogue"))[1] and run_id(page) == run["id"]
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_multi_select_copy_paste_undo_and_zoom(page):
     before = web_shop(page)
     first, last = (part(page, name).bounding_box() for name in ("cache", "database"))
@@ -132,7 +130,6 @@ def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
         assert edited(page, part(page, "database").tap)["summary"]["parts"][2]["answered"]
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_an_error_points_at_its_component_and_the_last_run_stays(page):
     run = web_shop(page)
     part(page, "checkout").click()
@@ -161,7 +158,6 @@ def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(pa
     assert run_id(page) == first
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_dropped_files_are_imported(page):
     page.goto("/draw/")
     drop(page, "compose.yaml", COMPOSE)
@@ -205,7 +201,6 @@ def test_an_edit_late_in_the_run_appears_without_the_earlier_segments(page):
     expect(status(page)).to_contain_text("Loading the run up to this moment")
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
     def field(name):
         return page.get_by_role("complementary", name="Inspector").get_by_label(name).and_(page.locator("input")).first
@@ -229,7 +224,6 @@ def test_a_fault_returns_with_a_longer_run_and_with_undo(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "400" not in trouble]
 
 
-@pytest.mark.usefixtures("no_autoplay")
 def test_an_edit_is_compared_only_under_the_same_faults(page):
     def resize(instances):
         part(page, "catalogue").click()

@@ -11,6 +11,7 @@ pytestmark = pytest.mark.proof
 FILES = {"export.pb": framed(bodies(20)), "traces.txt": printed(count=20).encode()}
 
 
+@pytest.mark.soak_except("export.pb")
 @pytest.mark.parametrize("name", FILES)
 def test_a_chosen_file_is_imported_as_traces(page, name):
     page.goto("/draw/")
