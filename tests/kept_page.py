@@ -15,6 +15,7 @@ STILL = """async () => {
 LASTING = ("add_init_script", "expose_binding", "expose_function", "on", "once", "route_web_socket", "set_extra_http_headers")
 """Methods of a page and of its context whose effect survives a reset. `unroute_all` does not remove a WebSocket route."""
 LASTING_IN_CONTEXT = ("route", "set_offline")
+NAVIGATING = ("interrupted by another navigation", "Execution context was destroyed")
 
 
 class KeptPage:
@@ -48,13 +49,12 @@ class KeptPage:
         if any(method.called for method in self.lasting):
             return self.close()
         page.mouse.move(0, 0)
-        if page.url != self.home:
-            try:
-                page.goto(self.home)
-            except Error as error:
-                if "interrupted by another navigation" not in error.message:
-                    raise
-                return self.close()  # the test ended just before a page reload
+        try:
+            self.leave()
+        except Error as error:
+            if not any(text in error.message for text in NAVIGATING):
+                raise
+            return self.close()  # the test ended just before a page reload
         page.evaluate(STILL)
         page.context.clear_cookies()
         page.context.clear_permissions()
@@ -63,6 +63,11 @@ class KeptPage:
         for other in page.context.pages:
             if other is not page:
                 other.close()
+
+    def leave(self) -> None:
+        """End what the test's page is doing."""
+        if self.page.url != self.home:
+            self.page.goto(self.home)
 
     def close(self) -> None:
         """Close the page and its context."""

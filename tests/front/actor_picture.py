@@ -1,6 +1,7 @@
 """Draws the picture of an actor system's run without a stage, through actor_probe.js."""
 
 from tests.front.fake_cluster import FakeCluster
+from tests.front.module_calls import evaluate_json
 from tests.front.status_line import Recorded, load_with_theme
 
 CALL = "async ([name, ...given]) => (await import('/tests/front/actor_probe.js'))[name](...given)"
@@ -35,7 +36,7 @@ class Probe:
 
     def call(self, *given):
         """Calls a function of actor_probe.js."""
-        return self.page.evaluate(CALL, list(given))
+        return evaluate_json(self.page, CALL, list(given))
 
     def look(self, size, at_s):
         """What a picture of this size shows at this second."""

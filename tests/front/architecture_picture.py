@@ -1,6 +1,7 @@
 """Builds small architectures and draws their picture without a stage, through picture_probe.js."""
 
 from simulator.scenarios.library import builtin
+from tests.front.blank_page import open_blank
 from tests.front.status_line import load, recorded
 
 KEYS = [key for key, scenario in builtin().items() if scenario.system == "architecture"]
@@ -10,8 +11,7 @@ PICTURE = "/static/distviz/systems/architecture/picture"
 
 def evaluate(page, site, key, body, argument=None):
     """Run `body` with the probe's functions, `view(t_ns)` of the built-in scenario `key` (if any), and `argument`."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
-    page.add_style_tag(url="/static/distviz/style/tokens.css")
+    open_blank(page, site, themed=True)
     if key:
         load(page, site, recorded(key))
     return page.evaluate(

@@ -4,9 +4,10 @@ import pytest
 
 from tests.conftest import PATIENCE_MS
 from tests.front.diagram_editor import draw, sheet  # noqa: F401 (fixtures)
+from tests.front.kept_stage import KeptStage
 from tests.front.sandbox.visitor import sandbox_database, visitor  # noqa: F401 (fixtures)
 from tests.front.site import serving
-from tests.kept_page import KeptPage, lent
+from tests.kept_page import lent
 
 
 @pytest.fixture(scope="session")
@@ -26,7 +27,7 @@ def site(server):
 @pytest.fixture(scope="session")
 def kept(browser, server):
     """The page that all tests share, one after the other."""
-    keeper = KeptPage(browser, f"{server}/tests/front/charts/blank.html")
+    keeper = KeptStage(browser, f"{server}/tests/front/charts/blank.html")
     yield keeper
     keeper.close()
 

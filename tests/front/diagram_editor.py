@@ -7,6 +7,8 @@ from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.stage.systems import nodes_of, systems
 from tests.front import pages
+from tests.front.blank_page import open_blank
+from tests.front.module_calls import evaluate_json
 from tests.front.site import Answer, told
 
 EDITOR = """async ([schema, script]) => {
@@ -90,6 +92,6 @@ def clear(page):
 @pytest.fixture
 def draw(page, site):
     """draw(*commands) -> after each command, {"arrows", "config": of the part that can run, or None}."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     schema = next(system for system in systems() if system["key"] == "architecture")["schema"]
-    return lambda *script: page.evaluate(EDITOR, [schema, script])
+    return lambda *script: evaluate_json(page, EDITOR, [schema, script])

@@ -27,6 +27,7 @@ HTML = """<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Stag
 %s</head>
 <body class="on-stage"><main id="stage" data-page="stage" tabindex="-1"></main>
 <script type="application/json" id="page-data">%s</script><script type="module" src="/static/distviz/main.js"></script></body></html>"""
+HOST_HTML = HTML.partition("%s")[0] + "</head><body></body></html>"
 
 
 @cache
@@ -95,7 +96,11 @@ class FakeStage:
         site.answer("/api/", self._rest)
         site.converse = self.converse
         more = {"socket": site.socket} | more
-        page.goto(site + (path or f"/runs/{self.first[0]['id']}/"))
+        url = site + (path or f"/runs/{self.first[0]['id']}/")
+        if hasattr(page, "keeper"):
+            page.keeper.show(site, url, self.first[0]["system"], HOST_HTML)
+        else:
+            page.goto(url)
         return page
 
     def wait_until_loaded(self, page):

@@ -26,6 +26,10 @@ export function keepAsOtherLane() {
   others.push(store);
 }
 
+export function forgetOtherLanes() {
+  others.length = 0;
+}
+
 /** {count, p50, p99, exact, edges: of 20 bins, bins} at `t_ns`. */
 export function latency(t_ns) {
   const responses = responsesUpTo(store, t_ns);

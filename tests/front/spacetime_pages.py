@@ -4,6 +4,7 @@ import base64
 
 import pytest
 
+from tests.front.module_calls import evaluate_json
 from tests.front.synthetic_actors import Actors, system
 
 ACTORS = Actors(seconds=4, crashes=[("acceptor-1", 1.2, 2.0)], cuts=[(["acceptor-3", "acceptor-4"], 2.2, 2.9)], idle=[(1.0, 1.6)], breaches=[(3, 0.5)])
@@ -29,6 +30,6 @@ def view(quiet):
         quiet.goto(f"{quiet.site}/tests/front/spacetime/index.html")
         quiet.wait_for_function("() => typeof window.show === 'function'")
         runs = [actors.run(lane=lane, lane_title=f"lane {lane}") for lane in range(lanes)]
-        quiet.evaluate("given => show(given)", {"view": name, "runs": runs, "system": system(), "payloads": [payloads(actors)] * lanes, "t_ns": t_ns})
+        evaluate_json(quiet, "given => show(given)", {"view": name, "runs": runs, "system": system(), "payloads": [payloads(actors)] * lanes, "t_ns": t_ns})
         return quiet
     return show

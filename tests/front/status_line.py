@@ -15,6 +15,8 @@ from simulator.scenarios.document import parse
 from simulator.stage.codec import unpack
 from simulator.stage.systems import systems
 from tests.computed_runs import computed
+from tests.front.blank_page import open_blank
+from tests.front.kept_stage import HOST
 from tests.front.pages import module_of
 from tests.front.site import ADAPTERS, Answer
 
@@ -92,7 +94,7 @@ def system_of(key: str) -> dict:
 
 def load(page, site, *runs: Recorded, own: bool = True) -> None:
     """Load the runs into the page as lanes A, B, ... If `own` is false, skip the system-specific module."""
-    if not page.url.startswith(site):
+    if not page.url.startswith(site) or page.url.endswith(HOST):
         page.goto(f"{site}/tests/front/charts/blank.html")
     site.answer("/segments/", lambda asked: Answer(b"".join(runs[int(asked.path.split("/")[-1])].payloads), "application/octet-stream"))
     key = runs[0].run["system"]
@@ -107,8 +109,7 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
 
 def load_with_theme(page, site, run: Recorded) -> None:
     """Load the run into an empty page that has the colours and fonts for drawing its picture."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
-    page.add_style_tag(url="/static/distviz/style/tokens.css")
+    open_blank(page, site, themed=True)
     load(page, site, run)
 
 

@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from tests.front.blank_page import open_blank
+
 ASK = """async ([node, declared]) => {
   const { rowsOf, statusOf } = await import("/static/distviz/marks/fields.js");
   const hues = { names: [], index: new Map(), ...declared };
@@ -15,7 +17,7 @@ FIELDS = {"mode": "quick", "role_now": "leader", "commit_index": 3, "safe": 2}
 @pytest.fixture
 def card(page, site):
     """card(**declared) -> (status, {row name: commit index}) for a node with FIELDS, given its system's declarations."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
 
     def ask(**declared):
         status, rows = page.evaluate(ASK, [{"role": "server", "state": "up", "fields": FIELDS, "durable": {}}, declared])

@@ -12,6 +12,7 @@ from simulator.stage.systems import systems
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from tests.front.fake_cluster import FakeCluster
+from tests.front.module_calls import evaluate_json
 from tests.front.synthetic import S
 from tests.front.synthetic_actors import Actors, system
 
@@ -37,7 +38,7 @@ LOAD = """async ([payloads, plan, system]) => {
 def load(page, site, payloads, plan, facts):
     """A page that holds a Trace in `store`."""
     page.goto(f"{site}/tests/front/charts/blank.html")
-    page.evaluate(LOAD, [[base64.b64encode(payload).decode() for payload in payloads], plan, facts])
+    evaluate_json(page, LOAD, [[base64.b64encode(payload).decode() for payload in payloads], plan, facts])
     return page
 
 
@@ -80,7 +81,7 @@ def same(told, truth):
 @pytest.mark.proof
 def test_the_fold_to_a_window_s_end_is_the_next_keyframe(run):
     page, keyframes, _ = run
-    told = page.evaluate("""async (count) => {
+    told = evaluate_json(page, """async (count) => {
       const out = [];
       for (let number = 0; number < count; number += 1) {
         const one = await fresh([number]);
@@ -96,7 +97,7 @@ def test_the_fold_to_a_window_s_end_is_the_next_keyframe(run):
 def test_the_fold_to_any_moment_is_what_the_kernel_says_then(run):
     page, _, moments = run
     order = random.Random(1).sample(sorted(moments), len(moments))  # back and forth, as one scrubs
-    told = page.evaluate("(times) => times.map((t_ns) => window.told(clusterFrame(store, t_ns)))", order)
+    told = evaluate_json(page, "(times) => times.map((t_ns) => window.told(clusterFrame(store, t_ns)))", order)
     for t_ns, mine in zip(order, told, strict=True):
         same(mine, json.loads(json.dumps(moments[t_ns])))
 

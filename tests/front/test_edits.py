@@ -7,6 +7,9 @@ import pytest
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.stage.codec import pack
+from tests.front.module_calls import evaluate_json
+
+pytestmark = pytest.mark.slow
 
 RUNS = {"raft": {"snapshot_after": 20, "think_ms": 20.0, "write_share": 1.0}, "two_phase_commit": {}}
 FOLDED = """async (payloads) => {
@@ -33,7 +36,7 @@ def test_state_at_window_end_matches_next_keyframe(page, site, system):
     for table, name in (("changes", "edit"), ("disk", "edits")):
         assert any(name in row for segment in segments for row in segment.tables[table])
     page.goto(f"{site}/tests/front/charts/blank.html")
-    for folded, keyframe in page.evaluate(FOLDED, [base64.b64encode(pack(segment)).decode() for segment in segments]):
+    for folded, keyframe in evaluate_json(page, FOLDED, [base64.b64encode(pack(segment)).decode() for segment in segments]):
         assert folded == keyframe
 
 

@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.blank_page import open_blank
 from tests.front.fake_cluster import FakeCluster
 from tests.front.legibility import apart
 
@@ -47,7 +48,7 @@ BLUE_SHARE = """async () => {
 @pytest.fixture
 def blank(page, site):
     """A page that can import modules."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return page
 
 

@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.blank_page import open_blank
 from tests.front.fake_cluster import FakeCluster
 from tests.front.module_calls import ASK
 
@@ -16,7 +17,7 @@ STATE = {"replicas": [0, 1, 2], "isr": [0, 1], "elr": [2], "leader": 0, "leader_
 @pytest.fixture
 def ask(page, site):
     """Calls a function of a module in the browser."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return lambda *given: page.evaluate(ASK, list(given))
 
 
