@@ -9,6 +9,8 @@ from tests.front.status_cases import diagram, work
 from tests.front.status_line import S, load, recorded
 from tests.front.story_panel import PLAIN, beats, next_button, present
 
+pytestmark = pytest.mark.slow
+
 TEXTS = """async ([width, t_ns]) => {
   const picture = (await import("/tests/front/picture_probe.js")).recording(width, 560);
   picture.draw({ ...window.desk.lanes[0], t_ns, linger_ns: 0 });
@@ -57,6 +59,7 @@ def test_cursor_and_story_stop_where_the_data_ends(page, site, state):
     expect(next_button(page)).to_be_disabled()
     expect(page.locator(".lane-hint")).to_have_count(0)
     page.get_by_role("button", name="Previous beat").click()
+    page.get_by_role("combobox", name="Speed").select_option("5")
     page.get_by_role("button", name="Play", exact=True).click()
     expect(page.locator(".transport-waiting")).to_have_text("stopped")
     expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()

@@ -143,8 +143,13 @@ def test_the_search_leads_from_match_to_match(view):
 def test_the_paper_follows_the_cursor_until_it_is_pulled_away(view):
     page = view("spacetime", t_ns=0)
     holds = "async () => { const { view } = (await import('/static/distviz/spacetime/state.js')).stateOf(desk); return view.holds(desk.cursor.value); }"
-    page.evaluate("() => { desk.clock.play(); desk.tick(0); window.ticking = setInterval(() => desk.tick(50), 50); }")
-    page.wait_for_function("() => desk.cursor.value > 5e8")
+    page.evaluate("""async () => {
+      desk.setSpeed(1);
+      desk.clock.play();
+      while (desk.cursor.value <= 5e8) await new Promise((done) => requestAnimationFrame(() => done(desk.tick(50))));
+      desk.setSpeed(0.05);
+      window.ticking = setInterval(() => desk.tick(50), 50);
+    }""")
     assert page.evaluate(holds)
     box = canvas(page).bounding_box()
     page.mouse.move(box["x"] + 400, box["y"] + 600)
@@ -170,6 +175,7 @@ def test_the_whole_run_and_time_to_the_right(view):
     assert all(one["y"] < other["y"] for one, other in zip(boxes, boxes[1:], strict=False))
 
 
+@pytest.mark.soak_except("size1")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)])
 def test_nothing_is_wider_than_the_page(view, size):
     for name in ("spacetime", "history"):

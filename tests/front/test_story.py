@@ -34,6 +34,7 @@ def test_story_plays_beat_by_beat_and_ends_with_an_action(page, stage):
     panel = page.get_by_role("region", name="What is happening")
     expect(panel.get_by_role("listitem")).to_have_count(3)
     expect(present(page)).to_have_count(0)
+    page.get_by_role("combobox", name="Speed").select_option("5")
     told_at = [("0.500 s", "All servers are busy."), ("1.000 s", "server-2 has a long line."), ("2.000 s", "Does it help?")]
     for number, (time, text) in enumerate(told_at, 1):
         panel.get_by_role("button", name="Next").click()

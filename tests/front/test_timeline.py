@@ -133,6 +133,7 @@ def test_cursor_stays_in_view_when_zoomed(stage):
     for key, time in (("End", "6.000 s"), ("Home", "0.000 s")):
         page.wait_for_function(PRESSED, arg=[key, time])
         assert -0.01 <= place(page, ".timeline-head") <= 1
+    page.get_by_role("combobox", name="Speed").select_option("2")
     page.keyboard.press("t")
     expect(page.locator(".transport-now")).to_have_text("1.000 s")  # it has played to the first beat
     assert 0 <= place(page, ".timeline-head") <= 1
@@ -160,6 +161,7 @@ def test_pinch_zooms_without_moving_the_cursor(stage):
     expect(page.locator(".story-mark")).to_have_count(3)
 
 
+@pytest.mark.soak_except("size0", "size1")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844), (800, 500)])
 def test_legend_names_the_marks_that_are_on_the_timeline(page, site, size):
     page.set_viewport_size({"width": size[0], "height": size[1]})
