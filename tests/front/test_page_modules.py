@@ -159,26 +159,26 @@ def test_no_shared_module_imports_from_a_system():
     assert found == {("main.js", "./systems/load_balancer/stage.js")}
 
 
+VIEWS = {
+    "log": "stage/event_log.js",
+    "spacetime": "spacetime/spacetime.js",
+    "history": "history/history.js",
+    "charts": "results/charts.js",
+    "results": "results/summary.js",
+}
+
+
 @pytest.mark.proof
-@pytest.mark.parametrize(
-    ("tab", "module"),
-    [
-        ("spacetime", "spacetime/spacetime.js"),
-        ("history", "history/history.js"),
-        ("charts", "results/charts.js"),
-        ("results", "results/summary.js"),
-        ("log", "stage/event_log.js"),
-    ],
-)
-def test_a_view_is_loaded_when_it_is_first_opened(page, site, tab, module):
+def test_a_view_is_loaded_when_it_is_first_opened(page, site):
     requested = []
     page.on("request", lambda request: requested.append(request.url.partition("/static/distviz/")[2]))
     FakeCluster(scenario_of("raft")).open(page, site, t_ns=0)
     expect(page.locator(".lane canvas").first).to_be_visible()
-    assert module not in requested
-    page.locator(f"#tab-{tab}").click()
-    expect(page.locator(f"#view-{tab} > :not(.guard)").first).to_be_visible()
-    assert module in requested
+    assert not set(VIEWS.values()) & set(requested)
+    for tab, module in VIEWS.items():
+        page.locator(f"#tab-{tab}").click()
+        expect(page.locator(f"#view-{tab} > :not(.guard)").first).to_be_visible()
+        assert module in requested
 
 
 @pytest.mark.proof
@@ -264,7 +264,8 @@ def collected(tmp_path_factory):
 
     root = tmp_path_factory.mktemp("collected")
     storages = {**settings.STORAGES, "staticfiles": {"BACKEND": "distviz.static.HashedStorage"}}
-    with override_settings(STORAGES=storages, STATIC_URL="/static/", STATIC_ROOT=root):
+    uncompressed = ["js", "json", "map", "png", "woff2"]  # compressing them takes longer than all else
+    with override_settings(STORAGES=storages, STATIC_URL="/static/", STATIC_ROOT=root, WHITENOISE_SKIP_COMPRESS_EXTENSIONS=uncompressed):
         call_command("collectstatic", interactive=False, verbosity=0)
         assert static("distviz/main.js") != "/static/distviz/main.js"
     return root, json.loads((root / "staticfiles.json").read_text(encoding="utf-8"))["paths"]
