@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.blank_page import open_blank
 from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
 from tests.front.legibility import LEAST_PX, MEASURE
@@ -21,13 +22,14 @@ OPEN = {"b11": {"state": "working", "since_ns": 5}, "b12": {"state": "preparing"
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("racks-phone", "four lanes-phone", "protocol-phone")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=["desk", "phone"])
 @pytest.mark.parametrize("stage", STAGES)
 def test_canvas_text_meets_minimum_font_size(page, site, stage, size):
     page.set_viewport_size({"width": size[0], "height": size[1]})
-    page.add_init_script(f"({MEASURE})()")
     STAGES[stage]().open(page, site, t_ns=1_000_000_000)
     expect(page.locator("caption").first).to_be_attached()
+    page.evaluate(MEASURE)
     page.wait_for_function("() => window.drawn.size > 0")
     assert page.evaluate(f"() => [...window.drawn].filter(([, size]) => size < {LEAST_PX - 0.05}).map(([text]) => text)") == []
 
@@ -46,7 +48,7 @@ def test_canvas_text_meets_minimum_font_size(page, site, stage, size):
     ],
 )
 def test_long_value_is_abbreviated_to_its_key_fields(page, site, value, name, room, said):
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     assert page.evaluate(BRIEF, [value, name, room]) == said
 
 

@@ -7,11 +7,13 @@ from xml.etree import ElementTree
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.blank_page import open_blank
 from tests.front.fake_cluster import FakeCluster
 from tests.front.hands import draw
 from tests.front.legibility import LEAST_PX, MEASURE, apart
 from tests.front.module_calls import ASK
 from tests.front.saved_images import SVG, saved_svg, texts
+from tests.front.stage_frames import READER
 
 pytestmark = pytest.mark.slow
 
@@ -79,7 +81,7 @@ OUTAGE = scenario(
 @pytest.fixture
 def ask(page, site):
     """Calls a function of a module in the browser."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return lambda *given: page.evaluate(ASK, list(given))
 
 
@@ -89,10 +91,10 @@ def stage(page, site):
 
     def opened(document, at_s, size=(1440, 900), **more):
         page.set_viewport_size({"width": size[0], "height": size[1]})
-        page.add_init_script(f"({MEASURE})()")
         fake = FakeCluster(document, **more)
         fake.open(page, site, t_ns=round(at_s * S))
         expect(page.locator(".lane caption")).to_have_count(len(fake.first))
+        page.evaluate(MEASURE)
         page.evaluate(WATCH)
         page.wait_for_function("() => window.seen?.shown")
         return fake
@@ -195,21 +197,20 @@ def test_packets_use_mqtt_names(ask):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(
-    ("at_s", "said", "shown"),
-    [
+def test_status_line_canvas_and_live_region_track_outage(page, stage):
+    stage(OUTAGE, 0)
+    page.evaluate(READER, ["loaded"])
+    for at_s, said, shown in [
         (19, "Data loss: the spool of site-1 is full", ["link down", "spool full", "20 kB/s", "3 of 3 stale, up to 1[456] s"]),
         (4.5, "Healthy: data from all 6 devices is fresh", ["spool 0 %", "3 devices"]),
         (6, "Degraded: the uplink of site-1 is down, but this has not been detected yet", ["down, undetected"]),
         (39, "there are conflicting values (19 and 23) at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"]),
-    ],
-)
-def test_status_line_canvas_and_live_region_track_outage(page, stage, at_s, said, shown):
-    stage(OUTAGE, at_s)
-    expect(page.locator(".verdict-strip")).to_contain_text(said)
-    expect(page.locator(".lane [aria-live]")).to_contain_text(said)
-    found = written(page)
-    assert all(any(re.fullmatch(pattern, text) for text in found) for pattern in shown), found
+    ]:
+        page.evaluate(READER, ["paused", round(at_s * S), False])
+        expect(page.locator(".verdict-strip")).to_contain_text(said)
+        expect(page.locator(".lane [aria-live]")).to_contain_text(said)
+        found = written(page)
+        assert all(any(re.fullmatch(pattern, text) for text in found) for pattern in shown), found
 
 
 @pytest.mark.proof

@@ -5,10 +5,13 @@ from itertools import combinations
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.blank_page import open_blank
 from tests.front.fake_cluster import FakeCluster
 from tests.front.hands import draw
 from tests.front.handwriting import HANDS
 from tests.front.legibility import LEAST_PX, MEASURE, apart
+
+pytestmark = pytest.mark.slow
 
 S = 1_000_000_000
 END = 14 * S
@@ -86,7 +89,7 @@ def write(page, *strokes):
 
 @pytest.fixture
 def blank(page, site):
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return page
 
 
@@ -205,13 +208,13 @@ def test_mouse_selects_crashes_and_partitions_client(page, site):
 
 @pytest.mark.proof
 def test_every_client_fault_appears_in_node_table_and_on_card(page, site):
-    page.add_init_script(f"({MEASURE})()")
     ills = [{"at_ns": 1, "kind": "crash", "target": "client-5"}, {"at_ns": 1, "kind": "pause", "target": "client-6"}]
     devices = {"stragglers": 3, "dropout": 0.3}
     stage = federation(
         actions=ills, rounds=1, deadline_s=1, devices=devices, attack={"attackers": 1}, privacy={"protection": "noise", "budget": 30}
     )
     opened(page, site, stage, t_ns=2 * S, size=(390, 844))
+    page.evaluate(MEASURE)
     told = " ".join(page.locator(".lane tbody tr td:nth-of-type(1)").all_text_contents())
     assert all(word in told for word in ("poisoning", "late", "dropped out", "crashed", "paused")), told
     page.set_viewport_size({"width": 1440, "height": 900})
@@ -221,10 +224,12 @@ def test_every_client_fault_appears_in_node_table_and_on_card(page, site):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("phone")
 @pytest.mark.parametrize("size", [(390, 844), (1440, 900)], ids=["phone", "desk"])
 def test_federation_meets_minimum_font_size(page, site, size):
-    page.add_init_script(f"({MEASURE})()")
     opened(page, site, federation(**ATTACK), size=size)
+    page.evaluate(MEASURE)
+    page.wait_for_function("() => window.drawn.size > 0")
     drawn = dict(page.evaluate("() => [...window.drawn]"))
     assert min(drawn.values()) >= LEAST_PX - 0.05
     assert {"attack", "Accuracy by round", "Accuracy by digit"} <= {text.partition(": ")[2] for text in drawn}
