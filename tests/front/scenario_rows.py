@@ -1,20 +1,19 @@
 """Parameters for a check that is too expensive to prove on every built-in scenario or seed."""
 
-from collections import Counter
-from collections.abc import Container
-
 import pytest
 
 from simulator.scenarios import library
 
 
-def sample_scenarios(every: int, also: Container[str] = ()) -> list:
-    """All built-in keys. The first of each system, one in `every` after it, and `also` are proofs; the soak has the others."""
-    rows, seen = [], Counter()
-    for key, scenario in library.builtin().items():
-        is_proof = seen[scenario.system] % every == 0 or key in also
+def sample_scenarios(*chosen: str) -> list:
+    """All built-in keys. The `chosen` ones are proofs, and so is the first of each system that they leave out; the soak has the others."""
+    scenarios = library.builtin()
+    covered = {scenarios[key].system for key in chosen}
+    rows = []
+    for key, scenario in scenarios.items():
+        is_proof = key in chosen or scenario.system not in covered
         rows.append(pytest.param(key, marks=pytest.mark.proof if is_proof else pytest.mark.soak))
-        seen[scenario.system] += 1
+        covered.add(scenario.system)
     return rows
 
 

@@ -7,6 +7,7 @@ import pytest
 from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 from simulator.stage.systems import systems
+from tests.front.blank_page import open_blank
 
 pytestmark = pytest.mark.slow
 
@@ -14,7 +15,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def run(page, site):
     """Run a JavaScript function body with `given` and the form's modules in scope."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return lambda body, given: page.evaluate(
         f"""async (text) => {{
         const {{ toForm, toDocument }} = await import("/static/distviz/authoring/scenario.js");
@@ -31,8 +32,9 @@ def schema_of(document):
 
 
 @pytest.mark.proof
-def test_builtin_scenarios_round_trip_through_the_form(run):
-    for key, document in builtin().items():
+@pytest.mark.parametrize("every", [8, pytest.param(1, marks=pytest.mark.soak)])
+def test_builtin_scenarios_round_trip_through_the_form(run, every):
+    for key, document in list(builtin().items())[::every]:
         given = [document.document(), schema_of(document)]
         back = parse(run("return JSON.stringify(toDocument(toForm(...given)));", given))
         in_order = sorted(given[0]["actions"], key=lambda action: action["at_ns"])

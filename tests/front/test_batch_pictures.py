@@ -9,8 +9,12 @@ from playwright.sync_api import expect
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin
 from simulator.systems.map_reduce.texts import GETTYSBURG
+from tests.front.blank_page import open_blank
 from tests.front.fake_cluster import FakeCluster
 from tests.front.frame_recount import nodes_at, segment_at
+from tests.front.module_calls import evaluate_json
+
+pytestmark = pytest.mark.slow
 
 PROBE = "async ([name, ...given]) => (await import('/tests/front/picture_texts.js'))[name](...given)"
 DESK, LESSON, EMBED, PHONE = SIZES = (1406, 500), (660, 330), (782, 308), (372, 490)
@@ -38,22 +42,23 @@ def picture(page, site):
     def load(scenario, config=None, without=""):
         fake = FakeCluster(scenario, (("", config or {}),))
         run = fake.first[0]
-        page.goto(f"{site}/tests/front/charts/blank.html")
-        page.add_style_tag(url="/static/distviz/style/tokens.css")
-        page.evaluate(PROBE, ["load", run, fake.system, [base64.b64encode(data).decode() for data in fake.payloads[run["id"]]], without])
-        return lambda size, at_s: page.evaluate(PROBE, ["look", *size, at_s * 1e9])
+        open_blank(page, site, themed=True)
+        payloads = [base64.b64encode(data).decode() for data in fake.payloads[run["id"]]]
+        evaluate_json(page, PROBE, ["load", run, fake.system, payloads, without])
+        return lambda size, at_s: evaluate_json(page, PROBE, ["look", *size, at_s * 1e9])
 
     return load
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize("shares", [pytest.param((1,), id="then"), pytest.param((0, 0.3, 0.7), id="earlier", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("scenario", MOMENTS)
-def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario):
+def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario, shares):
     look, (at_s, *named) = picture(scenario), MOMENTS[scenario]
     assert set(named) <= set(look(DESK, at_s)["texts"])
     assert not set(named) & set(look(DESK, 0.5)["texts"]), "nothing has happened yet"
     for size in SIZES:
-        for share in (0, 0.3, 0.7, 1):
+        for share in shares:
             assert look(size, share * at_s)["problems"] == [], (size, share * at_s)
 
 
@@ -66,14 +71,14 @@ def test_repainting_a_node_leaves_no_residue_of_its_outline(picture, page, scena
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("size", SIZES)
-def test_word_count_shows_words_and_the_gantt_chart(picture, size):
+def test_word_count_shows_words_and_the_gantt_chart(picture):
     look = picture("mapreduce-word-count")
-    texts = look(size, 30)["texts"]
-    assert {f"worker-{number}" for number in range(6)} | {"0 s", "four"} <= set(texts)
-    files = "".join(texts[texts.index("file 0") :])
-    assert all(f"{word}: {COUNTS[word]}" in files for word in ("that", "here", "and", "we"))
-    assert f": {COUNTS['that']}" not in look(size, 15)["texts"], "the output is not known yet"
+    for size in SIZES:
+        texts = look(size, 30)["texts"]
+        assert {f"worker-{number}" for number in range(6)} | {"0 s", "four"} <= set(texts), size
+        files = "".join(texts[texts.index("file 0") :])
+        assert all(f"{word}: {COUNTS[word]}" in files for word in ("that", "here", "and", "we")), size
+        assert f": {COUNTS['that']}" not in look(size, 15)["texts"], f"the output is not known yet: {size}"
 
 
 @pytest.mark.proof
@@ -85,6 +90,7 @@ def test_other_jobs_show_their_records(picture, job, shown):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("one", "empty", "long")
 @pytest.mark.parametrize(
     "config",
     [
@@ -158,11 +164,11 @@ def test_results_show_a_users_text_as_text(page, site):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("cursor_s", [20, 50])
-def test_bars_end_when_their_worker_crashes(page, picture, cursor_s):
+def test_bars_end_when_their_worker_crashes(page, picture):
     picture("mapreduce-lost-output")  # worker-2 crashes at 16 s
-    before, after = (set(page.evaluate(PROBE, ["busyAt", cursor_s * 1e9, at_s * 1e9])) for at_s in (15, 18))
-    assert before - after == {"worker-2"}
+    for cursor_s in (20, 50):
+        before, after = (set(page.evaluate(PROBE, ["busyAt", cursor_s * 1e9, at_s * 1e9])) for at_s in (15, 18))
+        assert before - after == {"worker-2"}, cursor_s
 
 
 def headline_at(page, site, scenario, at_s):

@@ -97,6 +97,7 @@ def test_a_growing_run_keeps_its_plots(charts):
     expect(page.get_by_role("button", name="Cancel")).to_be_visible()
 
 
+@pytest.mark.soak_except("390")
 @pytest.mark.parametrize("width", [390, 900, 2560])
 def test_nothing_is_wider_than_the_page(charts, width):
     page = charts("?lanes=4", width=width)

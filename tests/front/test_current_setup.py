@@ -1,5 +1,9 @@
 """The import form's fields for the current setup."""
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 PLACEHOLDER = """async () => {
   const { CurrentSetup } = await import("/static/distviz/recordings/current_setup.js");
   const { html, render } = await import("/static/distviz/lib/html.js");

@@ -8,6 +8,7 @@ import pytest
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
 from simulator.systems.architecture.options.threats import Threats
+from tests.front.blank_page import open_blank
 
 pytestmark = pytest.mark.slow
 
@@ -49,7 +50,7 @@ SMALL = {
 @pytest.fixture
 def edit(page, site):
     """edit(name, *given) -> the result of applying an edit function to the SMALL diagram."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return lambda name, *given, drawing=SMALL: page.evaluate(
         """async ([drawing, name, given]) => {
         const modules = await Promise.all(
@@ -175,6 +176,7 @@ def random_command(chance, step):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0", "4", "5")
 @pytest.mark.parametrize("seed", range(12))
 def test_random_edits_give_diagrams_that_the_server_accepts_and_never_replace_an_arrow(draw, seed):
     chance = random.Random(seed)

@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 COUNT = """async (lane) => {
   const { listDots } = await import("/static/distviz/editor/results/frame.js");
   const [dots] = listDots({ lanes: [lane] }, 1);

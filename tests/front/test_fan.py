@@ -146,6 +146,7 @@ def test_queued_figure_includes_the_proxy_queue(probe):
     assert texts[2:4] == ["queued", str(samples["pending"][-1] + samples["queued"][-1])]
 
 
+@pytest.mark.soak_except("one-slow-server-36", "black-hole-23", "many-small-servers-30", "custom-9_0", "custom-9_1")
 @pytest.mark.parametrize(
     ("scenario", "seconds"),
     [

@@ -1,5 +1,9 @@
 """The metric behind the timeline."""
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 DRAW = """async (courses) => {
   const { drawKey } = await import("/static/distviz/stage/key_measure.js");
   const strokes = [];

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.front import large_runs
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak
 
 ARROWS_AT_MOST = 2200
 

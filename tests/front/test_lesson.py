@@ -110,6 +110,7 @@ def test_follower_stays_synced_while_inspecting(page, follow):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("Space")
 @pytest.mark.parametrize("take", ["ArrowRight", "Space", "]"])
 def test_playback_keys_detach_follower_until_rejoin(page, follow, take):
     page.get_by_role("application").focus()

@@ -138,6 +138,7 @@ def test_strategies_keep_their_colours_and_series_differ() -> None:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("basics", "replication")
 @pytest.mark.parametrize("chapter", library.lesson_keys())
 def test_no_text_of_a_builtin_lesson_is_covered_or_cut_off(styled: Page, chapter: str) -> None:
     runs, flaws = cache(RunData), set()

@@ -61,6 +61,7 @@ def check_replicas(picture, panel, nodes):
         assert numbers(texts_in(picture, panel), "high watermark #") == [nodes[f"broker-{state['leader']}"]["high_watermarks"][name]]
 
 
+@pytest.mark.soak_except("log-first-records-times0", "log-last-replica-times1")
 @pytest.mark.parametrize(
     ("key", "times"), [("log-first-records", (3.3, 9, 20.05)), ("log-last-replica", (3, 5.5, 9, 14)), ("log-silent-follower", (30, 50, 70))]
 )
@@ -78,6 +79,7 @@ def test_replicas_offsets_and_lag_match_the_trace(page, site, key, times):
             assert_lag_adds_up(texts)
 
 
+@pytest.mark.soak_except("12")
 @pytest.mark.parametrize("count", [3, 12, 40])
 def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, count):
     log = Log(page, site, FakeCluster(partitions(count)))
@@ -88,6 +90,7 @@ def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, co
     assert max(by_consumer) == by_consumer[1]
 
 
+@pytest.mark.soak_except("none", "consumer")
 @pytest.mark.parametrize("protocol", ["none", "classic", "consumer"])
 def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_healthy(page, site, protocol):
     """500 records per second are processed at once, but committed only every 5 s."""
@@ -127,6 +130,7 @@ def test_lag_adds_up_while_the_leader_changes(page, site):
         assert_lag_adds_up(texts_in(picture, picture["panels"][0]))
 
 
+@pytest.mark.soak_except("log-isolated-leader-1-199-212", "log-isolated-leader-all-199-212")
 @pytest.mark.parametrize(
     ("key", "acks", "before_s", "after_s"),
     [
@@ -182,9 +186,13 @@ def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healt
 
 
 def test_partitions_and_consumers_agree_on_the_owner(page, site):
-    """consumer-1 crashes at 20 s, and the coordinator removes it about 45 s later."""
-    log = Log(page, site, FakeCluster("log-group-one-dies"))
-    for at_s, count in ((55, 4), (71, 0)):
+    """consumer-1 crashes at 3 s, and the coordinator removes it about 3 s later."""
+    config = partitions(12)["config"] | {
+        "consumers": {"count": 3, "protocol": "consumer", "commit_s": 0},
+        "coordinators": {"session_s": 3, "heartbeat_s": 0.3},
+    }
+    log = Log(page, site, FakeCluster(scenario(config, [(3, "crash", "consumer-1")], 8)))
+    for at_s, count in ((5.4, 4), (7.9, 0)):
         picture = log.drawn(at_s)
         owned = [text for text in texts_in(picture, picture["nodes"]["consumer-1"]) if text.startswith("owns ")]
         blamed = [
@@ -205,6 +213,7 @@ def test_legend_is_one_line_of_the_marks_that_are_drawn(page, site):
     assert ["high lag" in legend for legend in legends] == [False, False, True]
 
 
+@pytest.mark.soak_except("log-silent-follower-4-expected0", "log-silent-follower-30-expected1", "log-silent-follower-55-expected2")
 @pytest.mark.parametrize(
     ("key", "at_s", "expected"),
     [
@@ -222,6 +231,7 @@ def test_headline_shows_a_fault_before_and_after_kafka_detects_it(page, site, ke
     assert {title: value for title, value in counters.items() if value != "0" and title != "consumer lag"} == expected
 
 
+@pytest.mark.soak_except("three", "offline", "twelve")
 @pytest.mark.parametrize(
     ("document", "at_s", "count"),
     [
@@ -255,6 +265,7 @@ FAST = {"between": {"law": "constant", "delay_ms": 20}}
 ALARMS = r"NaN|undefined|\d lost|records? lost|twice|duplicate|more than once"
 
 
+@pytest.mark.soak_except("no clients", "compaction", "restart")
 @pytest.mark.parametrize(
     ("config", "actions"),
     [

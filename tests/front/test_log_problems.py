@@ -2,6 +2,8 @@
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 PROBLEMS = """async (group) => {
   const { problemsOf } = await import("/static/distviz/systems/replicated_log/problems.js");
   const config = { consumers: { isolation: "read_uncommitted" } };

@@ -166,7 +166,11 @@ def moments(scenario):
     return [0, *actions, *[draw.randrange(scenario.duration_ns) for _ in range(4)], scenario.duration_ns]
 
 
-@pytest.mark.parametrize("key", sample_scenarios(every=6, also=MOMENTS))
+PROOFS = [*(key for key in MOMENTS if key != "log-group-one-dies"), "mapreduce-two-attempts", "paxos-minority", "store-failover"]
+"""Every other system is represented by its first scenario."""
+
+
+@pytest.mark.parametrize("key", sample_scenarios(*PROOFS))
 def test_builtin_scenario_frames_are_consistent(page, site, key):
     scenario = library.builtin()[key]
     stage = Stage(page, site, FakeCluster(key))

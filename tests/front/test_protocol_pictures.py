@@ -44,8 +44,9 @@ def test_abbreviation_check_rejects_cryptic_text(text):
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize("shares", [pytest.param((), id="then"), pytest.param((0.031, 0.47, 1.09), id="around", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("key", MOMENTS)
-def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
+def test_picture_names_the_fault_and_explains_its_marks(page, site, key, shares):
     probe = Probe(page, site, key)
     key_s, expected = MOMENTS[key]
     for size in SIZES:
@@ -53,8 +54,9 @@ def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
         # The colour of a card that has room only for its name is explained by the legend.
         cards = {node: text if " " in text else " ".join(moment["legend"]) for node, text in moment["cards"].items()}
         assert {node: cards[node] for node, pattern in expected.items() if not re.search(pattern, cards[node])} == {}, size
-        for at_s in (key_s, *(key_s * share for share in (0.031, 0.47, 1.09))):
-            seen, where = probe.look(size, at_s), (size, at_s)
+        looks = {key_s: moment} | {key_s * share: probe.look(size, key_s * share) for share in shares}
+        for at_s, seen in looks.items():
+            where = (size, at_s)
             assert unexplained_abbreviations(seen["texts"], seen["legend"]) == [], where
             assert seen["covered"] == [] and seen["colliding"] == [], where
             assert (seen["offWire"], seen["overlapping"]) == (0, 0), where

@@ -9,6 +9,8 @@ from tests.front.balancer_form import load_balancer
 from tests.front.setup_form import STARTED, submitted
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.proof
 def test_omitted_options_show_their_defaults_and_can_be_set(shown):  # noqa: F811

@@ -54,6 +54,7 @@ def test_the_wait_is_readable_on_a_phone(page, queued):
     assert note.evaluate("(note) => note.clientWidth >= note.scrollWidth && note.clientWidth > 100")
 
 
+@pytest.mark.soak_except("1280")
 @pytest.mark.parametrize("width", [1280, 1440])
 def test_the_progress_leaves_room_for_the_title_and_the_branch(page, queued, width):
     fake, run = queued

@@ -8,6 +8,8 @@ from tests.front import pages
 from tests.front.setup_form import STARTED, submitted
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.proof
 def test_strategy_servers_and_load_come_first_and_retries_are_not_folded(shown):  # noqa: F811

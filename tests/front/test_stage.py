@@ -346,6 +346,7 @@ def test_the_scrubber_is_dragged(stage):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("390-844")
 @pytest.mark.parametrize(("width", "height"), [(390, 844), (768, 1024), (2560, 1440)])
 def test_nothing_sticks_out_of_the_page(stage, width, height):
     page, _ = stage()

@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.blank_page import open_blank
 from tests.front.fake_cluster import FakeCluster
 
 pytestmark = pytest.mark.slow
@@ -15,7 +16,7 @@ ASK = """async ([module, name, ...given]) => (await import(`/static/distviz/${mo
 @pytest.fixture
 def ask(page, site):
     """Calls a function of a module in the browser."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return lambda *given: page.evaluate(ASK, list(given))
 
 
@@ -146,6 +147,7 @@ WHERE = """async ([node, index]) => {
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1440-900")
 @pytest.mark.parametrize(("width", "height"), [(1440, 900), (390, 844)])
 def test_entry_has_tooltip_and_click_selects_its_server(page, site, width, height):
     page.set_viewport_size({"width": width, "height": height})

@@ -48,6 +48,7 @@ def test_no_request_fails_at_a_pod_whose_hook_outlasts_the_propagation(probe):
     assert drawn["failedAt"] == [] and any(text.startswith("terminating") for text in drawn["texts"])
 
 
+@pytest.mark.soak_except("6")
 @pytest.mark.parametrize("replicas", [1, 6, 50])
 def test_pods_keep_their_places_through_two_rollouts_and_are_legible(probe, replicas):
     call, _payloads = probe(rollout(replicas, deploys_s=(2, 20), seconds=40))

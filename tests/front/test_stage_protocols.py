@@ -249,6 +249,7 @@ def test_a_run_is_held_to_the_promises_of_its_own_design_alone(stage):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("390-844")
 @pytest.mark.parametrize(("width", "height"), [(390, 844), (768, 1024)])
 def test_nothing_sticks_out_of_the_page(stage, width, height):
     page, _ = stage(t_ns=2_350_000_000)

@@ -7,6 +7,8 @@ from playwright.sync_api import expect
 
 from tests.front.fake_stage import FakeStage
 
+pytestmark = pytest.mark.slow
+
 PLAIN = {"servers": 6, "rate": 60, "service_s": 0.06, "seconds": 3}
 TWO = [("Slow", PLAIN | {"slow": [(2, 0, 3, 5.0)]}), ("Even", PLAIN)]
 
@@ -31,6 +33,7 @@ def edges(page, selector):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("size0-run", "size2-comparison")
 @pytest.mark.parametrize("lanes", [TWO[:1], TWO], ids=["run", "comparison"])
 @pytest.mark.parametrize("size", [(1440, 900), (1920, 1080), (1200, 700)])
 def test_canvas_fills_space_between_verdict_and_transport_bar(stage, size, lanes):

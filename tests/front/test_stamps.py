@@ -1,5 +1,9 @@
 """Dots batched by Spray look the same as when drawn directly."""
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 SPRAYED = """async (ratio) => {
     const { Spray } = await import("/static/distviz/pictures/spray.js");
     const { disc } = await import("/static/distviz/marks/letter.js");

@@ -116,7 +116,7 @@ def test_requests_lost_to_the_home_pages_crash_are_not_an_overload(page, site):
     assert comparison_report({"A": runs[0].result, "B": runs[1].result}).headline.startswith("B keeps up, unlike A: ")
 
 
-@pytest.mark.parametrize("key", sample_scenarios(every=12))
+@pytest.mark.parametrize("key", sample_scenarios("architecture-retry-storm", "fan-out"))
 def test_status_agrees_with_the_report_after_random_actions(page, site, key):
     document = library.builtin()[key]
     assert_consistent(page, site, recorded(key, random_journal(document, document.seed)))

@@ -60,6 +60,7 @@ def test_svg_export_keeps_text_as_text_elements(stage):
     assert len(list(root.iter(f"{SVG}circle"))) > 20, "queues and requests are drawn"
 
 
+@pytest.mark.soak_except("raft-first-election", "hdfs-lost-rack")
 @pytest.mark.parametrize("key", [RAFT, STORE, FILES, "paxos-duel", "commit-crash-all-voted-yes"])
 def test_the_svg_of_a_protocol_names_its_nodes(stage, key):
     fake = FakeCluster(key)
