@@ -15,6 +15,8 @@ from simulator.conformance.strict import strictly
 from tests.tools.toys import TOY, Peer, act, after, do, gather, heard_by, start, told
 from tests.tools.changed_system import changed_system
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).resolve().parent.parent.parent
 ROUGH = {"chats": 50, "peers": 4, "stagger_ms": 5, "network": {
     "delay": {"law": "exponential", "minimum_ms": 0.1, "mean_ms": 2}, "loss": 0.01, "duplicate": 0.02, "reorder": 0.1},

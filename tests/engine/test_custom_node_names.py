@@ -17,6 +17,8 @@ from tests.engine.custom_nodes import METHODS, again, both_modes, refusal, start
 from tests.tools import toys
 from tests.tools.changed_system import changed_system
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", ["Start", "Restart"])
 def test_message_name_clashing_with_engine_handler_is_rejected(name):
@@ -34,7 +36,6 @@ def test_same_name_properties_are_reported_separately():
     assert list(run.cluster.telling.breaches) == ["<lambda>_2"]
 
 
-@pytest.mark.slow
 @both_modes
 @pytest.mark.parametrize(
     "parts",
@@ -99,7 +100,6 @@ def test_every_attribute_of_node_is_reserved_a_method_or_documented():
     assert ", ".join(f"`{name}`" for name in sorted(RESERVED)) in manual
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", RESERVED)
 def test_reserved_name_is_rejected_everywhere(name):
     mixin = type("Mixin", (), {name: 0})

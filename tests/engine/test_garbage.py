@@ -10,6 +10,8 @@ from simulator.scenarios import play
 from simulator.scenarios.library import builtin
 from simulator.studies.hunt.search import hunted
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def collector():

@@ -10,6 +10,7 @@ from simulator.engine.clock import MS, S
 from simulator.engine.fault_search.swarm import draw_mix
 from simulator.engine.nemesis import PALETTE
 from simulator.engine.simulation import Plan
+from tests.proof import single_seeds
 from tests.tools.toys import start
 
 pytestmark = pytest.mark.slow
@@ -31,7 +32,7 @@ def injected(seed, stops_ns=(), **options):
     return run, rows
 
 
-@pytest.mark.parametrize("seed", range(1, 13))
+@pytest.mark.parametrize("seed", single_seeds(4, soak=12))
 def test_its_actions_give_the_same_run_when_scheduled(seed):
     run, rows = injected(seed, **VARIED)
     replay = start(seed, PLAN, **CONFIG)

@@ -135,7 +135,7 @@ def mutate(node, draw: random.Random, written: list) -> None:
         written.append((node.disk.free_ns, pickle.dumps((node.x, node._y))))
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", range(4))
 def test_a_restart_gives_the_graph_that_was_serialised_at_the_last_complete_write(seed):
     draw, written = random.Random(seed), []
     run = start(

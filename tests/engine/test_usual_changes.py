@@ -16,6 +16,8 @@ from simulator.engine.tracing.field_diff import edit
 from simulator.scenarios import play
 from simulator.scenarios.library import builtin
 
+pytestmark = pytest.mark.slow
+
 FIELDS = ("a", "_b", "c", "d", "e", "late", "later")
 
 

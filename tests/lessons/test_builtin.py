@@ -69,6 +69,7 @@ def choice_lengths(step):
     return lengths.pop(step.answer), list(lengths.values())
 
 
+@pytest.mark.proof_rows("load-balancing", "security", "sharding")
 @every_chapter
 def test_every_claim_and_answer_holds_for_every_control_value_in_both_languages(chapter):
     runs = cache(RunData)

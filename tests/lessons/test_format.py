@@ -168,6 +168,7 @@ def test_an_ambiguous_encoding_is_refused(name, tmp_path):
         read_lesson(tmp_path / FILE)
 
 
+@pytest.mark.soak_except("basics-en-cp1252", "basics-zh-hans-gbk", "security-en-cp1252", "security-zh-hans-gbk")
 @pytest.mark.parametrize(("language", "encoding"), [("zh-hans", "gbk"), ("en", "cp1252")])
 @pytest.mark.parametrize("chapter", lesson_keys())
 def test_a_builtin_lesson_can_be_saved_in_its_windows_code_page(chapter, language, encoding, tmp_path):

@@ -35,6 +35,8 @@ LONG = (
 )
 """Scenarios that take 0.4 s or more, and run little code that the others do not."""
 SHORT = [key for key in builtin() if key not in LONG]
+QUICK = {builtin()[key].system: key for key in reversed(SHORT)}.values()
+"""The first scenario of each system."""
 
 
 def test_there_is_a_gallery():
@@ -56,6 +58,7 @@ def test_texts_are_complete_in_both_languages(key):
     assert [bool(lane["title"]) for lane in document.lanes("zh-hans")] == [True] * len(document.compare or ())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", builtin())
 def test_a_number_told_in_one_language_is_told_in_the_other(key):
     english, chinese = (builtin()[key].told(language) for language in ("en", "zh-hans"))
@@ -67,6 +70,7 @@ def test_a_number_told_in_one_language_is_told_in_the_other(key):
     assert numbers(english) == numbers(chinese)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", builtin())
 def test_a_built_in_scenario_is_read_back_equal(key):
     assert parse(json.dumps(builtin()[key].document())) == builtin()[key]
@@ -85,7 +89,7 @@ def outcome_of(key: str, seed: int) -> tuple[str, set[str], str]:
     return summary["digest"], {violation["property"] for violation in summary.get("breaches", ())}, checksum(json.loads(json.dumps(summary)))
 
 
-@pytest.mark.parametrize("key", SHORT)
+@pytest.mark.parametrize("key", [key if key in QUICK else pytest.param(key, marks=pytest.mark.slow) for key in SHORT])
 def test_the_digest_is_frozen(key):
     """Under the scenario's own seed if a digest is recorded for that, otherwise under seed 1."""
     seed = builtin()[key].seed if builtin()[key].seed in digests.SEEDS else 1
@@ -93,12 +97,14 @@ def test_the_digest_is_frozen(key):
     assert digest == digests.frozen()["digests"][key][str(seed)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", SHORT)
 def test_a_scenario_violates_exactly_what_it_declares(key):
     _digest, violated, _summary = outcome_of(key, builtin()[key].seed)
     assert violated == expected(key), "tests/scenarios/expected_violations.py lists the violations that a scenario is meant to show"
 
 
+@pytest.mark.slow
 def test_the_summaries_are_as_recorded(pytestconfig):
     """test_recorded_summaries.py has some of them in full."""
     assert_summaries_as_recorded(pytestconfig, SHORT, "short-summaries.txt")

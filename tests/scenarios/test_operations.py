@@ -6,6 +6,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("key", ["multi-paxos-gap", "store-eventual", "log-zombie"])
 def test_they_are_those_in_the_segments(key):

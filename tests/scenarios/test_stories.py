@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 CHINESE = re.compile("[\u4e00-\u9fff]")
 COSTLY_SYSTEMS = ("architecture", "edge", "federated_learning", "replicated_log", "two_phase_commit")
-CHEAP = [key for key in SHORT if builtin()[key].system not in COSTLY_SYSTEMS]
+FIRST_OF_CHEAP_SYSTEMS = {builtin()[key].system: key for key in reversed(SHORT) if builtin()[key].system not in COSTLY_SYSTEMS}
 
 
 def story(key, language="en"):
@@ -23,11 +23,13 @@ def story(key, language="en"):
 
 
 @pytest.mark.parametrize("key", builtin())
-def test_a_story_has_three_to_five_beats_and_begins_early(key):
+def test_a_story_has_three_to_five_short_beats_and_begins_early(key):
     beats = story(key)
     assert 3 <= len(beats) <= 5
     assert beats[0]["at_ns"] <= builtin()[key].duration_ns / 3
     assert beats[-1]["turn"], "the last beat is the viewer's turn"
+    assert [beat["text"] for beat in beats if len(beat["text"]) > 190] == []
+    assert [beat["title"] for beat in beats if len(beat["title"]) > 20] == []
 
 
 @pytest.mark.parametrize("key", builtin())
@@ -39,12 +41,6 @@ def test_story_exists_in_both_languages(key):
         assert all(CHINESE.search(text) for text in labels[1])
         numbers = [sorted(re.findall(r"\d+(?:\.\d+)?", beat["text"].replace(",", ""))) for beat in (here, there)]
         assert numbers[0] == numbers[1], "both languages tell the same numbers"
-
-
-@pytest.mark.parametrize("key", builtin())
-def test_beat_title_and_text_are_short(key):
-    assert [beat["text"] for beat in story(key) if len(beat["text"]) > 190] == []
-    assert [beat["title"] for beat in story(key) if len(beat["title"]) > 20] == []
 
 
 @pytest.mark.proof_rows("log-group-coordinator", "hdfs-thousand-nodes", "commit-throughput-collapses")
@@ -60,9 +56,9 @@ def test_last_beat_action_is_accepted_at_its_time(key):
     assert wish not in playing.refused
 
 
-@pytest.mark.parametrize("key", [*CHEAP, "federated-old-answer"])
+@pytest.mark.parametrize("key", [*FIRST_OF_CHEAP_SYSTEMS.values(), "federated-old-answer"])
 def test_something_happens_at_each_beat(key):
-    """tests/reports/test_every_scenario.py checks this for all scenarios."""
+    """tests/reports/test_every_scenario.py checks this for more scenarios, and for all in the soak."""
     document = builtin()[key]
     assert find_uneventful_beats(document, prepare(document).segments()) == []
 

@@ -11,6 +11,8 @@ from simulator.systems.sharded_files.config import Config
 from simulator.systems.sharded_files.files import rack_of
 from simulator.systems.sharded_files.hdfs.preload import Preload
 
+pytestmark = pytest.mark.slow
+
 
 def told(config: dict, duration_s: float, actions=()) -> list[dict]:
     """All changes of fields, through the users' path. Actions as (s, kind, target, params)."""

@@ -9,6 +9,8 @@ from simulator.scenarios.play import simulate
 from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.raft.bench import built
 
+pytestmark = pytest.mark.slow
+
 
 def config(servers: int, delay_ms: float) -> dict:
     """Timeouts from 150 to 300 ms and a fixed delay; all timers are set at the same time, and nobody is asked for anything."""
@@ -20,7 +22,6 @@ def agrees(undisputed: int, seeds: int, theory: float) -> bool:
     return abs(undisputed / seeds - theory) < 3.5 * sqrt(theory * (1 - theory) / seeds)
 
 
-@pytest.mark.proof_rows("seeds 1-400")
 @pytest.mark.parametrize("chosen", [*seeds(80, 0), *fixed_soak_seeds(400)])
 def test_four_timers_through_simulate(chosen):
     """(4, 15 ms, 150 ms) .6561: five servers, of which one is down. In 301 ms no timer can go off twice."""

@@ -5,6 +5,8 @@ import pytest
 from simulator.parts.balancing.strategies import strategies
 from tests.systems.truth import config, replications
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.proof_rows("source_hash-True", "weighted_least_connections-True", "least_request-True", "prequal-True", "bounded_ring_hash-True", "rendezvous-True")
 @pytest.mark.parametrize(("strategy", "stable"), [

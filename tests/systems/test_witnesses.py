@@ -19,6 +19,15 @@ every_witness = pytest.mark.parametrize(
 SAMPLE = setups()["paxos-ignores_accepted"]
 
 
+def hunted_witnesses():
+    """The hunt is the same for every bug, so the soak has most. The bugs of architectures, which have a kernel of their own, all stay."""
+    kept = {(setup.system, setup.in_history): name for name, setup in reversed(setups().items())}.values()
+    return [
+        pytest.param(setup.system, setup, id=name, marks=() if name in kept or setup.system == "architecture" else pytest.mark.soak)
+        for name, setup in setups().items()
+    ]
+
+
 @pytest.mark.parametrize("system", systems())
 def test_every_planted_bug_has_a_setup_and_every_setup_a_planted_bug(system):
     listed = {setup.bug for setup in setups().values() if setup.system == system and not setup.variant}
@@ -48,8 +57,8 @@ def test_the_witness_violates_its_invariant_only_with_the_bug(system, setup):
     assert not setup.in_history or history_verdict(correct, setup.invariant) == "yes"
 
 
-@every_witness
 @pytest.mark.slow
+@pytest.mark.parametrize(("system", "setup"), hunted_witnesses())
 def test_hunt_reports_witness_and_full_run_without_bug_has_no_violation(system, setup):
     seed = stored()[setup.name]["seed"]
     found = hunt(setup.scenario(setup.bug, seed), [seed], model=setup.invariant if setup.in_history else "")

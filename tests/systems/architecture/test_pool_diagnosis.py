@@ -14,6 +14,8 @@ from tests.systems.architecture.concurrency import calls_in_progress
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.thread_pools import burst, component, endpoint
 
+pytestmark = pytest.mark.slow
+
 
 def shop(rate_per_s, size, instances=1, threads=None, cores=16, connections=None, **pool):
     """A query takes 100 ms on average, so a connection carries 10 a second."""

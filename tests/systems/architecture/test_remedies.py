@@ -16,6 +16,8 @@ from tests.systems.architecture.diagrams import clients, constant, link, service
 from tests.systems.architecture.observations import find, observe
 from tests.systems.architecture.random_diagrams import diagram_with_limits
 
+pytestmark = pytest.mark.slow
+
 DIAGRAMS = {key: document.options for key, document in library.builtin().items() if document.system == "architecture"}
 
 

@@ -7,6 +7,8 @@ import pytest
 from tests.systems.architecture.diagrams import at_rate, built, clients, go, link, service
 from tests.systems.architecture.empirical import times
 
+pytestmark = pytest.mark.slow
+
 DATABASE = {"kind": "store", "name": "db"}
 LOOK_ASIDE = {"kind": "cache", "name": "cache", "hit_share": 0.8}
 QUERY = {"do": "call", "part": "db"}

@@ -12,6 +12,8 @@ from simulator.systems.architecture.kernel.enums import Phase
 from tests.systems.architecture.diagrams import built, clients, constant, go, link, service, shop
 from tests.systems.architecture.observed import observed
 
+pytestmark = pytest.mark.slow
+
 DEPLOY = (2, "deploy", "web-0")
 ONE_BY_ONE = {"max_surge": 1, "max_unavailable": 0}
 

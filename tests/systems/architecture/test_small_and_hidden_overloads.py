@@ -5,6 +5,8 @@ import pytest
 from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.overloads import CALL_DB, in_a_row, store, summary
 
+pytestmark = pytest.mark.slow
+
 REPORT = service("report", constant(3000), cores=1)
 
 

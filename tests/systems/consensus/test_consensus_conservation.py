@@ -6,6 +6,8 @@ import pytest
 
 from tests.systems.consensus.traces import SEEDS, having, setups, traced
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("seeds", SEEDS)
 @pytest.mark.parametrize("name", setups())

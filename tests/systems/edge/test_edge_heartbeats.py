@@ -16,6 +16,8 @@ from simulator.systems.edge.mqtt import elision, pings
 from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.edge.running import document, laid
 
+pytestmark = pytest.mark.slow
+
 FAULTS = [fault for fault in PALETTE if fault != "crash_at"]
 BATCHES = {
     "devices": {"count": 4, "nodes": 2},

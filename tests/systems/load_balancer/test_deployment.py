@@ -11,6 +11,8 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.deployment.timing import find_rollout_s
 from tests.systems.load_balancer.pods import DEPLOY, PODS, RATE, configure, go, list_failures
 
+pytestmark = pytest.mark.slow
+
 SCALE_IN = Action(5 * S, "scale", "", {"change": -1})
 
 

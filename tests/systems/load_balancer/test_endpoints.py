@@ -15,6 +15,8 @@ from simulator.systems.load_balancer.replicate import replicate
 from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.load_balancer.twins import balancer, compare, drawn_actions, drawn_options, requests
 
+pytestmark = pytest.mark.slow
+
 KEY = "0" * 16
 ENDPOINTS = ("GET /orders/{id}", "GET /", "POST /orders", "other")
 SHARES = (0.5, 0.3, 0.15, 0.05)

@@ -7,6 +7,8 @@ import pytest
 import distviz
 from tests.reports.compared import balancer
 
+pytestmark = pytest.mark.slow
+
 ERRORS = {"at_ns": 0, "kind": "errors", "target": "server-1", "params": {"share": 0.5}}
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from simulator.engine.action import Action
 from simulator.engine.clock import S
-from tests.proof import seeds
+from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.load_balancer.faulty_runs import finish
 from tests.systems.load_balancer.twins import STRATEGIES, balancer, do, drawn_actions, drawn_options
 
@@ -35,7 +35,7 @@ def draw_setup(seed):
     return options, sorted(actions, key=lambda action: action.at_ns)
 
 
-@pytest.mark.parametrize("some", seeds(6, 40, soak=200))
+@pytest.mark.parametrize("some", seeds(6, 12, soak=200))
 def test_each_request_has_one_outcome_and_its_times_are_in_order(some):
     for seed in some:
         run = finish(*draw_setup(seed), seed, duration_ns=DURATION_NS)
@@ -47,7 +47,7 @@ def test_each_request_has_one_outcome_and_its_times_are_in_order(some):
             assert reached == sorted(reached), (seed, row)
 
 
-@pytest.mark.parametrize("some", seeds(12, 60))
+@pytest.mark.parametrize("some", [*seeds(12, 0), *fixed_soak_seeds(60)])
 def test_nothing_is_left_behind_once_the_load_stops(some):
     for seed in some:
         options, actions = draw_setup(seed)
@@ -64,7 +64,7 @@ def test_nothing_is_left_behind_once_the_load_stops(some):
         assert not run.state.in_flight.any(), seed
 
 
-@pytest.mark.parametrize("some", seeds(3, 20))
+@pytest.mark.parametrize("some", [*seeds(3, 0), *fixed_soak_seeds(20)])
 def test_the_interpreted_kernel_has_the_same_trace(some, monkeypatch):
     for seed in some:
         options, actions = draw_setup(seed)

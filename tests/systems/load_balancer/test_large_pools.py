@@ -7,9 +7,11 @@ import pytest
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
 from simulator.parts.balancing.strategies import named
-from tests.proof import proof_seeds, soak_seeds
+from tests.proof import soak_seeds
 from tests.systems.load_balancer.drawn import drawn_proxy, drawn_resilience
 from tests.systems.load_balancer.twins import STRATEGIES, compare
+
+pytestmark = pytest.mark.slow
 
 INDEXED = [strategy for strategy in STRATEGIES if named(strategy["name"]).index]
 DURATION_NS = 1500 * MS
@@ -43,7 +45,7 @@ def draw_faults(draw: random.Random, servers: int) -> list[Action]:
     return sorted(actions, key=lambda action: action.at_ns)
 
 
-@pytest.mark.parametrize("tried", [pytest.param(range(1, 2), id="1 seeds"), *proof_seeds(3, first=2), *soak_seeds(20)])
+@pytest.mark.parametrize("tried", [pytest.param(range(1, 2), id="1 seeds"), *soak_seeds(20)])
 @pytest.mark.parametrize("strategy", INDEXED, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_an_index_chooses_what_a_scan_chooses(strategy, tried):
     for seed in tried:

@@ -12,6 +12,8 @@ from simulator.systems.load_balancer.kernel import lean
 from simulator.systems.load_balancer.simulation import LoadBalancer
 from tests.systems.load_balancer.twins import ARRIVALS, DELAYS, SERVICES, balancer, compare, do, drawn_actions, drawn_options
 
+pytestmark = pytest.mark.slow
+
 STRATEGIES = ("random", "round_robin", "power_of_two", "least_connections", "peak_ewma")
 
 

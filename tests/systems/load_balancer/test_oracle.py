@@ -65,6 +65,7 @@ def test_kernel_and_oracle_agree_on_every_law(arrivals, service):
     assert compare({"arrivals": arrivals, "service": service}, 3, [], S) > 100
 
 
+@pytest.mark.soak_except("none-constant", "constant-uniform", "uniform-exponential", "exponential-none")
 @pytest.mark.parametrize("server_delay", DELAYS, ids=lambda law: law["law"])
 @pytest.mark.parametrize("client_delay", DELAYS, ids=lambda law: law["law"])
 def test_kernel_and_oracle_agree_on_every_delay(client_delay, server_delay):

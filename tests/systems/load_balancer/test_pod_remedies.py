@@ -8,6 +8,8 @@ from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.suspects import list_suspects
 from tests.systems.load_balancer.pods import DEPLOY, configure, go, list_failures
 
+pytestmark = pytest.mark.slow
+
 MANIFEST = Scale(product="kubernetes", slowest_ms=5000)
 
 

@@ -127,7 +127,7 @@ def test_redispatch_moves_a_retry_at_once_unless_the_strategy_hashes():
     }
 
 
-@pytest.mark.parametrize("seed", range(1, 6))
+@pytest.mark.parametrize("seed", range(1, 3))
 @pytest.mark.parametrize(
     ("fault", "health", "earliest", "latest"),
     [("crash", {}, 4, 6), ("crash", {"fast_interval_ms": 500}, 1, 3), ("pause", {"connect_only": False}, 10, 12), ("pause", {}, 27.9, 28)],

@@ -7,6 +7,8 @@ from simulator.systems.load_balancer.actions.autoscaler import Autoscaler, Seen
 from simulator.systems.load_balancer.config.autoscaler import Scaling
 from tests.systems.load_balancer.twins import balancer, do
 
+pytestmark = pytest.mark.slow
+
 
 def seen(busy: list[int], slots: int = 10, starting: int = 0, leaving: int = 0) -> list[Seen]:
     """Servers of `slots` slots with so many busy each, then some that are starting, then some idle ones that drain."""

@@ -24,8 +24,10 @@ def curve_of(arrivals: dict):
     return cumulated(Config.model_validate({"arrivals": arrivals}).arrivals)
 
 
-@pytest.mark.parametrize("work", WORK[1:], ids=lambda work: "-".join([*work, str(len(str(work)))]))
-@pytest.mark.parametrize("arrivals", ARRIVALS[4:8], ids=lambda law: "-".join(map(str, law.values()))[:20])
+@pytest.mark.parametrize(("arrivals", "work"), [  # every other pair, so each law meets several kinds of work
+    pytest.param(arrivals, work, id=f"{arrivals['law']}{row}-work{column}", marks=pytest.mark.soak if (row + column) % 2 else ())
+    for row, arrivals in enumerate(ARRIVALS[4:8]) for column, work in enumerate(WORK[1:])
+])
 def test_kernel_and_oracle_agree_on_all_work(arrivals, work):
     draw = random.Random(f"work {arrivals} {work}")
     options = {"arrivals": arrivals, "client_delay": {"law": "uniform", "minimum_ms": 0, "maximum_ms": 3}, "timeout_ms": 80,

@@ -6,6 +6,8 @@ from simulator.engine.system import registered
 from simulator.systems.replicated_log.broker.log_cleaner import key_of
 from tests.systems.replicated_log.logs import SAFE, metrics, partition, played, world
 
+pytestmark = pytest.mark.slow
+
 FAST = {"between": {"law": "constant", "delay_ms": 10}, "linger_ms": 0}
 CALM = {"between": {"law": "constant", "delay_ms": 100}}
 

@@ -7,6 +7,8 @@ import pytest
 
 from tests.systems.replicated_log.logs import SAFE, metrics, partition, played, world
 
+pytestmark = pytest.mark.slow
+
 ALONE = {"producers": {"between": None}, "consumers": {"count": 0}}
 CUTS = [(10, "cut", f"broker-{a}->broker-{b}") for a, b in ((0, 1), (1, 0), (0, 2), (2, 0))]
 STORY = [

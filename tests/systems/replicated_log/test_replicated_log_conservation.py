@@ -6,6 +6,8 @@ from tests.proof import fixed_soak_seeds, seeds
 from tests.systems.replicated_log.logs import RESTLESS, SAFE, changed, metrics, played
 from tests.systems.replicated_log.recounting import assert_conserved
 
+pytestmark = pytest.mark.slow
+
 CALM = {"between": {"law": "constant", "delay_ms": 100}}
 SLOW = {"work": {"law": "constant", "delay_ms": 150}, "records_a_poll": 3}
 COMPACTED = {"topics": {"cleanup": "compact", "segment_s": 0.3}, "brokers": {"cleaner_s": 0.3}, "producers": {"keys": 4}}

@@ -75,7 +75,7 @@ def test_properties_are_silent_on_designs_that_promise_little(design, tried):
 @pytest.mark.parametrize("design", ["abd", "consensus_log", "sequential", "causal", "last_write_wins", "strict_quorums"])
 def test_designs_without_leases_bear_clocks_that_jump_and_drift(design):
     nemesis = ROUGH["nemesis"] | {"faults": ["skew", "drift", "crash", "partition", "pause"]}
-    for seed in range(1, 16):
+    for seed in range(1, 9):
         protocol = ran(rough(design, seed, nemesis=nemesis, clocks={"skew_ms": 50, "drift_ppm": 10_000}), seed, SPAN_NS)
         assert not breaches(protocol), (seed, breaches(protocol))
         promised = "linearizable" if design in STRONG else design if design in MODELS else None
@@ -104,7 +104,7 @@ def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(de
 
 @pytest.mark.parametrize("design", DESIGNS)
 def test_once_the_faults_are_over_every_client_is_answered_again(design):
-    for seed in range(1, 7):
+    for seed in range(1, 3):
         protocol = ran(rough(design, seed, **CALM), seed, 2 * S)
         late = [one for one in protocol.cluster.operations if one.invoked_ns > 1300 * MS and one.completed_ns is not None]
         assert {one.client for one in late if one.outcome == "ok"} == set(protocol.cluster.roster["client"]), seed

@@ -4,6 +4,8 @@ import pytest
 
 from tests.systems.sharded_files.running import S, breaches, metrics, played
 
+pytestmark = pytest.mark.slow
+
 SMALL = {"racks": 3, "nodes_per_rack": 2, "files": 6, "size": {"law": "constant", "mb": 10}, "clients": 1, "think_ms": None}
 CONSTANT = {"network": {"delay": {"law": "constant", "delay_ms": 1}}}
 HEADS = {"hdfs": "name_node-0", "gfs": "master-0", "hashed": "administrator-0"}

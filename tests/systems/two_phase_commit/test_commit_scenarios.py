@@ -10,6 +10,8 @@ from simulator.scenarios.play import prepare
 from tests.quick import outcome
 from tests.systems.two_phase_commit.single import Told
 
+pytestmark = pytest.mark.slow
+
 
 @cache
 def told(key: str, lane: int | None = None, seed: int | None = None) -> dict:

@@ -60,6 +60,15 @@ def test_a_shutdown_waits_30_s_for_an_unreachable_coordinator():
     assert consumers(go(run, STOP_S + 30.1))[1].state == "down"
 
 
+@pytest.mark.soak_except(
+    "classic-shut_down-consumer-0",
+    "classic-shut_down-consumer-1",
+    "classic-shut_down-consumer-2",
+    "classic-crash-consumer-1",
+    "cooperative-shut_down-consumer-2",
+    "cooperative-crash-consumer-0",
+    "new-shut_down-consumer-1",
+)
 @pytest.mark.parametrize("target", ["consumer-0", "consumer-1", "consumer-2"])  # one of them leads the classic group
 @pytest.mark.parametrize(
     ("protocol", "kind"), [*((protocol, "shut_down") for protocol in PROTOCOLS), ("classic", "crash"), ("cooperative", "crash")]
