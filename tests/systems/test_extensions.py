@@ -84,7 +84,8 @@ def test_new_strategies_balance(copy):
 def test_custom_code_passes_conformance_tests(copy):
     files = [f"tests/systems/test_{name}.py" for name in ("conformance", "fault_matrix", "cards")]
     own = "my_system or token_ring or server_texts or marked and load_balancer"
-    said = ran(copy, "-m", "pytest", "-q", *files, "tests/test_texts.py", "-k", own)
+    elsewhere = "check_system_finds_nothing"  # tests/conformance/test_command.py runs check-system on the same two systems
+    said = ran(copy, "-m", "pytest", "-q", *files, "tests/test_texts.py", "-k", f"({own}) and not {elsewhere}")
     assert int(re.search(r"(\d+) passed", said)[1]) > 80
 
 
