@@ -89,9 +89,9 @@ def contexts(browser, stack):
         context.close()
 
 
-@pytest.fixture(params=LANGUAGES)
+@pytest.fixture
 def reader(request, contexts):
-    """A page with the detector. Reduced motion keeps every picture still."""
+    """A page with the detector, in the language of the parameter. Reduced motion keeps every picture still."""
     with contexts[request.param].new_page() as page:
         yield page
 
@@ -99,6 +99,7 @@ def reader(request, contexts):
 @pytest.mark.proof
 @pytest.mark.soak_except("en-home", "zh-CN-configure", "zh-CN-course", "en-concept")
 @pytest.mark.parametrize("name", PAGES)
+@pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_page_has_no_clipped_text(reader, name):
     visit(reader, *PAGES[name])
     found = list(faults(reader))
@@ -107,6 +108,7 @@ def test_page_has_no_clipped_text(reader, name):
 
 @pytest.mark.proof
 @pytest.mark.soak_except("en")
+@pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_experiment_and_my_work_have_no_clipped_text(reader):
     visit(reader, experiment(reader), "main table")
     found = list(faults(reader, "experiment"))
@@ -118,6 +120,7 @@ def test_experiment_and_my_work_have_no_clipped_text(reader):
 @pytest.mark.proof
 @pytest.mark.soak_except("en-comparison-of-three", "zh-CN-protocol", "en-workbench")
 @pytest.mark.parametrize("name", STAGES)
+@pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_stage_has_no_clipped_text_after_a_fault(reader, name):
     visit(reader, crashed(reader, name), ".inspector h2")
     reader.wait_for_function("() => performance.getEntriesByName('first picture').length > 0")
@@ -132,6 +135,7 @@ def test_stage_has_no_clipped_text_after_a_fault(reader, name):
 
 @pytest.mark.proof
 @pytest.mark.soak_except("zh-CN")
+@pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_expanded_row_with_deep_shared_branches_has_no_clipped_text(reader):
     visit(reader, "/runs/", "main h1")
     run = posted(reader, "/api/runs/", {"scenario": "raft-first-election", "seed": 9})["id"]
@@ -152,6 +156,7 @@ def test_expanded_row_with_deep_shared_branches_has_no_clipped_text(reader):
 
 @pytest.mark.proof
 @pytest.mark.soak_except("en")
+@pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_challenge_has_no_clipped_text(reader):
     visit(reader, "/challenges/raft-two-leaders/", "main form")
     found = list(faults(reader, "before the start"))
