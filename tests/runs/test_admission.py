@@ -22,6 +22,8 @@ from tests.tools.changed_system import changed_system
 MONTH_S = 30 * 86_400
 NO_DELAY = {"law": "constant", "delay_ms": 0}
 CACHES = [clients(things=100_000), {"kind": "cache", "name": "cache", "target": "app", "instances": 900}, component("app")]
+SAMPLE_STRIDES = {"architecture": 45, "load_balancer": 9, "replicated_log": 9}
+"""For the systems with the most options. Odd, so that a sample has both lower and upper bounds."""
 
 REFUSED = {
     "parallel calls": ("architecture", fan_out(8, 16), 10, "config.parts.0"),
@@ -148,10 +150,11 @@ def test_instantly_rejected_closed_loop_clients_report_stalled_time():
         list(prepare(parse(document("load_balancer", config, 1))).segments())
 
 
-@pytest.mark.proof
+@pytest.mark.parametrize("size", [pytest.param("sample", marks=pytest.mark.proof), pytest.param("all", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system):
-    documents = [*dict(one_at_a_time(system)).values(), *(drawn(system, seed) for seed in range(10))]
+def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system, size):
+    pieces, seeds = (1, 10) if size == "all" else (SAMPLE_STRIDES.get(system, 5), 1)
+    documents = [*dict(one_at_a_time(system, 0, pieces)).values(), *(drawn(system, seed) for seed in range(seeds))]
     distinct = {repr(raw): raw for raw in documents}  # many bounds are also defaults
     for raw in distinct.values():
         scenario = parse(raw)

@@ -7,10 +7,11 @@ import pytest
 
 from simulator.runs.access import BUDGETS
 from tests.bench import sockets
-from tests.stack import Visitor, forget_peak, peak_mb
+from tests.stack import Visitor, forget_peak, peak_mb, resident_mb
 
-pytestmark = [pytest.mark.proof, pytest.mark.stack]
+pytestmark = pytest.mark.stack
 
+MB = 2**20
 UPLOADS = 10
 MOST_MB = 400
 NOISE = 60_000
@@ -20,9 +21,9 @@ HEAD = b'--x\r\nContent-Disposition: form-data; name="file"; filename="%d.csv"\r
 TAIL = b"\r\n--x--\r\n"
 
 
-def log(number: int):
-    """A multipart body of the maximum allowed size, in chunks."""
-    left = BUDGETS["staff"].upload_bytes - 1000
+def log(number: int, size: int):
+    """A multipart body of nearly `size` bytes, in chunks."""
+    left = size - 1000
     yield HEAD % number
     yield b"time,text\n"
     second = 0
@@ -34,6 +35,22 @@ def log(number: int):
     yield TAIL
 
 
+def upload(visitor: Visitor, number: int, size: int) -> dict:
+    headers = {"Content-Length": str(sum(map(len, log(number, size))))}
+    return json.loads(visitor.send("/api/recordings/", log(number, size), "multipart/form-data; boundary=x", **headers))
+
+
+@pytest.mark.proof
+def test_the_web_server_does_not_hold_an_upload_in_memory(stack):
+    administrator, web = Visitor(stack).become_administrator(), stack.pids()["web"]
+    upload(administrator, 0, 3 * MB)  # loads the code
+    before = resident_mb(web)
+    forget_peak(web)
+    assert upload(administrator, 0, 40 * MB)["rows"] > 600
+    assert peak_mb(web) - before < 20
+
+
+@pytest.mark.soak
 def test_ten_max_size_uploads_with_200_websockets_use_under_400_mb(stack):
     administrator = Visitor(stack).become_administrator()
     run = administrator.post("/api/runs/", {"document": sockets.DOCUMENT})
@@ -41,16 +58,10 @@ def test_ten_max_size_uploads_with_200_websockets_use_under_400_mb(stack):
     web = stack.pids()["web"]
     forget_peak(web)
     clients = sockets._clients(stack.port, run["id"], sockets.SOCKETS, 0)
-    size = str(sum(map(len, log(0))))
-
-    def upload(number: int) -> dict:
-        headers = {"Content-Length": size}
-        return json.loads(administrator.send("/api/recordings/", log(number), "multipart/form-data; boundary=x", **headers))
-
     with ThreadPoolExecutor(UPLOADS) as pool:
-        uploads = [pool.submit(upload, number) for number in range(UPLOADS)]
+        uploads = [pool.submit(upload, administrator, number, BUDGETS["staff"].upload_bytes) for number in range(UPLOADS)]
         while wait(uploads, timeout=1).not_done:
             administrator.get("/accounts/login/")
-    assert len({upload.result()["key"] for upload in uploads}) == UPLOADS
+    assert len({done.result()["key"] for done in uploads}) == UPLOADS
     assert peak_mb(web) < MOST_MB
     clients.communicate(timeout=60)

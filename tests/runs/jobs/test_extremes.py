@@ -12,7 +12,7 @@ from tests.stack import Stack, Visitor, forget_peak, wait_until
 pytestmark = pytest.mark.stack
 
 PIECES = 9
-"""Odd, so that each piece has both lower and upper bounds. test_admission.py checks all documents without running them."""
+"""Odd, so that each piece has both lower and upper bounds. test_admission.py checks the documents without running them."""
 
 DRAWN = 6
 GLANCE_S, LOOK_S = 0.15, 4
@@ -25,13 +25,13 @@ INTERNAL_ERRORS = ("An internal error occurred", "worker crashed")
 
 
 def list_crowds():
-    """Parameter values: the (system, seed) of runs that start together. The proofs draw one from each system, and the soak DRAWN."""
+    """Parameter values: the (system, seed) of runs that start together. First one from each system, then DRAWN from the same."""
     for first in range(0, len(extremes.SYSTEMS), DRAWN):
         systems = extremes.SYSTEMS[first : first + DRAWN]
         crowd = [(system, seed) for seed, system in enumerate(systems)]
-        yield pytest.param(crowd, id=f"{systems[0]} to {systems[-1]}", marks=pytest.mark.proof)
+        yield pytest.param(crowd, id=f"{systems[0]} to {systems[-1]}")
     for system in extremes.SYSTEMS:
-        yield pytest.param([(system, seed) for seed in range(DRAWN)], id=system, marks=pytest.mark.soak)
+        yield pytest.param([(system, seed) for seed in range(DRAWN)], id=system)
 
 
 @pytest.fixture
@@ -71,7 +71,9 @@ def stop(visitor, label, path, seconds):
     assert response(visitor.get, path.removeprefix("/api"))[0] == 200, label
 
 
-@pytest.mark.parametrize("piece", [pytest.param(piece, marks=pytest.mark.soak if piece else pytest.mark.proof) for piece in range(PIECES)])
+@pytest.mark.proof
+@pytest.mark.soak_except("raft-0")
+@pytest.mark.parametrize("piece", range(PIECES))
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
 def test_each_option_at_its_bounds(bounded, system, piece):
     visitor = Visitor(bounded)
@@ -80,6 +82,7 @@ def test_each_option_at_its_bounds(bounded, system, piece):
             stop(visitor, label, path, GLANCE_S)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("crowd", list(list_crowds()))
 def test_many_extreme_options_do_not_starve_other_users(bounded, crowd):
     visitor = Visitor(bounded)
@@ -97,7 +100,7 @@ def test_many_extreme_options_do_not_starve_other_users(bounded, crowd):
     assert small_run_finishes(Visitor(bounded))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
 def test_longest_admitted_run_finishes_or_hits_limit(small, system):
     visitor = Visitor(small)

@@ -35,24 +35,21 @@ EXPERIMENTS = {
         "sizing": {"low": 1, "high": 32, "below_ms": 7},
     },
 }
-FEWER_SEEDS = {"1,000 values": 2, "50 sizings": 5}
 FILES = ("results.csv", "results.json", "results.parquet", "replications.csv", "replications.parquet", "report.html", "cells/0/")
 
 
-def list_sizes():
-    """Parameter values: name and seeds. The proofs have every cell, but the full number of seeds only where that is cheap."""
-    for name, experiment in EXPERIMENTS.items():
-        yield pytest.param(name, FEWER_SEEDS.get(name, experiment["seeds"]), marks=pytest.mark.proof)
-        if name in FEWER_SEEDS:
-            yield pytest.param(name, experiment["seeds"], marks=pytest.mark.soak)
-
-
-@pytest.mark.parametrize(("name", "seeds"), list(list_sizes()))
+@pytest.mark.parametrize(
+    ("name", "seeds"),
+    [
+        pytest.param("all pairs of 141 values", 2, marks=pytest.mark.proof),
+        *(pytest.param(name, experiment["seeds"], marks=pytest.mark.soak) for name, experiment in EXPERIMENTS.items()),
+    ],
+)
 def test_web_server_memory_is_bounded_for_large_experiments(stack, name, seeds):
     visitor, web = Visitor(stack), stack.pids()["web"]
     forget_peak(web)
     path = f"/api/experiments/{visitor.post('/api/experiments/', EXPERIMENTS[name] | {'seeds': seeds})['id']}/"
-    found = wait_until(lambda: (now := visitor.json(path))["state"] in FINAL and now, 600, every_s=2)
+    found = wait_until(lambda: (now := visitor.json(path))["state"] in FINAL and now, 600, every_s=0.5)
     assert found["state"] == "done" and found["answer"]["sentence"], found["error"]
     assert visitor.get(path.removeprefix("/api")) and all(visitor.get(path + file) for file in FILES)
     print(f"{found['done']:,} replications in {found['seconds']:.0f} s; web server {peak_mb(web):.0f} MB")
