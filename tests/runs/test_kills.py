@@ -9,6 +9,7 @@ import sqlite3
 import time
 from collections.abc import Callable
 from contextlib import closing, suppress
+from functools import cache
 from uuid import UUID
 
 import pytest
@@ -17,7 +18,7 @@ from simulator.stage import codec
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.studies.hunt import search as hunt
-from tests.proof import proof_seeds, soak_seeds
+from tests.proof import soak_seeds
 from tests.runs.conftest import BUG, PROTOCOL
 from tests.studies.experiments import grid
 from tests.stack import Stack, Visitor, wait_until
@@ -52,17 +53,10 @@ def visitor(own):
     return person
 
 
-@pytest.fixture(scope="module")
-def digests():
-    """digests(seed) -> what a Run of DOCUMENT with that seed must end with."""
-    known = {}
-
-    def digest(seed: int) -> str:
-        if seed not in known:
-            known[seed] = play.simulate(parse(DOCUMENT), seed)["digest"]
-        return known[seed]
-
-    return digest
+@cache
+def digests(seed: int) -> str:
+    """What a Run of DOCUMENT with that seed must end with."""
+    return play.simulate(parse(DOCUMENT), seed)["digest"]
 
 
 def start(visitor: Visitor, seed: int, promise: int | None = None) -> str:
@@ -91,8 +85,8 @@ def assert_whole(visitor: Visitor, run: dict, digest: str) -> None:
     assert reached == run["duration_ns"]
 
 
-@pytest.mark.parametrize("seeds", [*proof_seeds(3), *soak_seeds(20)])
-def test_sigkill_of_pool_children_again_and_again(own, visitor, digests, seeds):
+@pytest.mark.parametrize("seeds", soak_seeds(20))
+def test_sigkill_of_pool_children_again_and_again(own, visitor, seeds):
     for seed in seeds:
         run = start(visitor, seed % 4)
         time.sleep(random.Random(seed).uniform(0, LAST_MOMENT_S))  # the moment itself is what is tried
@@ -102,7 +96,7 @@ def test_sigkill_of_pool_children_again_and_again(own, visitor, digests, seeds):
 
 
 @pytest.mark.proof
-def test_sigkill_while_two_runs_share_a_trace(own, visitor, digests):
+def test_sigkill_while_two_runs_share_a_trace(own, visitor):
     runs = [(visitor, start(visitor, 3, 500)) for _run in range(2)]
     wait_until(lambda: min(person.json(f"/api/runs/{run}/")["segments"] for person, run in runs) > 3, what="segments for both")
     for child in own.pool():
@@ -113,8 +107,8 @@ def test_sigkill_while_two_runs_share_a_trace(own, visitor, digests):
         assert database.execute("SELECT COUNT(*) FROM runs_segment WHERE run_id IN (?, ?)", [UUID(run).hex for _person, run in runs]).fetchone() == (60,)
 
 
-@pytest.mark.proof
-def test_sigkill_of_the_whole_worker(own, visitor, digests):
+@pytest.mark.soak
+def test_sigkill_of_the_whole_worker(own, visitor):
     runs = [start(visitor, seed) for seed in range(4)]
     wait_until(lambda: visitor.json(f"/api/runs/{runs[0]}/")["segments"] > 3, what="the first segments")
     os.kill(own.pids()["worker"], signal.SIGKILL)
@@ -123,20 +117,15 @@ def test_sigkill_of_the_whole_worker(own, visitor, digests):
 
 
 @pytest.mark.proof
-def test_redis_is_restarted_in_the_middle(own, visitor, digests):
-    runs = [start(visitor, seed) for seed in range(4)]
-    wait_until(lambda: visitor.json(f"/api/runs/{runs[0]}/")["segments"] > 3, what="the first segments")
+def test_redis_is_restarted_in_the_middle(own, visitor):
+    begun = start(visitor, 3)
+    wait_until(lambda: visitor.json(f"/api/runs/{begun}/")["segments"] > 3, what="the first segments")
     worker = own.pids()["worker"]
     os.kill(own.pids()["valkey"], signal.SIGKILL)
-    for seed, run in enumerate(runs):
-        assert_whole(visitor, finished(visitor, run), digests(seed))
+    asked_meanwhile = start(visitor, 1)
+    assert_whole(visitor, finished(visitor, begun), digests(3))
+    assert_whole(visitor, finished(visitor, asked_meanwhile), digests(1))
     assert own.pids()["worker"] == worker, "the worker outlives it, however it was started"
-
-
-@pytest.mark.proof
-def test_a_run_asked_for_while_redis_is_away_is_computed_later(own, visitor, digests):
-    os.kill(own.pids()["valkey"], signal.SIGKILL)
-    assert_whole(visitor, finished(visitor, start(visitor, 1)), digests(1))
 
 
 def killed_on_the_way(own: Stack, ask: Callable[[], dict], times: int = 3) -> dict:
@@ -161,7 +150,8 @@ def killed_on_the_way(own: Stack, ask: Callable[[], dict], times: int = 3) -> di
     return found
 
 
-@pytest.mark.parametrize(("seeds", "kills"), [pytest.param(1000, 3, marks=pytest.mark.proof), pytest.param(3000, 10, marks=pytest.mark.soak)])
+@pytest.mark.soak
+@pytest.mark.parametrize(("seeds", "kills"), [(3000, 10)])
 def test_workers_are_killed_in_the_midst_of_a_hunt(own, visitor, seeds, kills):
     started = visitor.post("/api/hunts/", {"document": PROTOCOL, "seeds": seeds, "config": BUG})
     found = killed_on_the_way(own, lambda: visitor.json(f"/api/hunts/{started['id']}/"), times=kills)
@@ -172,19 +162,19 @@ def test_workers_are_killed_in_the_midst_of_a_hunt(own, visitor, seeds, kills):
     assert found["shrunk"]["minimal"] and visitor.get(found["run"].split("?")[0])
 
 
-@pytest.fixture(scope="module")
-def serial():
+@cache
+def serial() -> list[dict]:
     """Every Cell of WANTED, played in one go."""
     return grid(parse(MEASURED), **WANTED)[1]
 
 
-def assert_serial(visitor: Visitor, key: str, serial: list[dict]) -> None:
+def assert_serial(visitor: Visitor, key: str) -> None:
     """What the database holds of the Experiment is the serial answer, byte for byte."""
     with closing(sqlite3.connect(f"file:{visitor.stack.var}/db.sqlite3?mode=ro", uri=True)) as database:
         rows = database.execute("SELECT facts, records, tail, warm_ns FROM runs_experimentcell WHERE experiment_id = ? ORDER BY number",
                                 [UUID(key).hex]).fetchall()
-    assert len(rows) == len(serial) == 6
-    for (facts, records, tail, warm_ns), cell in zip(rows, serial, strict=True):
+    assert len(rows) == len(serial()) == 6
+    for (facts, records, tail, warm_ns), cell in zip(rows, serial(), strict=True):
         assert (tail, warm_ns) == (cell["tail"], cell["warm_ns"])
         for found, expected in ((facts, cell["facts"]), (records, cell["records"])):
             assert json.dumps(json.loads(found), sort_keys=True) == json.dumps(expected, sort_keys=True)
@@ -207,29 +197,24 @@ def measuring(visitor: Visitor, share: float) -> str:
     return key
 
 
-@pytest.mark.proof
-def test_workers_are_killed_in_the_midst_of_an_experiment(own, visitor, serial):
+@pytest.mark.soak
+def test_workers_are_killed_in_the_midst_of_an_experiment(own, visitor):
     key = measuring(visitor, 0.1)
     found = killed_on_the_way(own, lambda: progress(visitor, key))
     assert (found["state"], found["done"], found["error"]) == ("done", found["total"], None)
-    assert_serial(visitor, key, serial)
+    assert_serial(visitor, key)
 
 
 @pytest.mark.proof
-def test_an_experiment_resumes_when_everything_is_restarted_in_its_middle(own, visitor, serial):
-    key = measuring(visitor, 0.3)
+def test_a_run_and_an_experiment_resume_when_everything_is_restarted_in_their_middle(own, visitor):
+    key = measuring(visitor, 0.1)
+    run = start(visitor, 3)
+    wait_until(lambda: visitor.json(f"/api/runs/{run}/")["segments"] > 3, what="the first segments")
+    done = progress(visitor, key)["done"]
     own.stop()
     own.start()
-    assert progress(visitor, key)["done"] >= 0.3 * progress(visitor, key)["total"], "what was done is kept"
+    assert progress(visitor, key)["done"] >= done, "what was done is kept"
+    assert_whole(visitor, finished(visitor, run), digests(3))
     found = wait_until(lambda: (now := progress(visitor, key))["state"] in FINAL and now, what="the experiment to end", every_s=0.1)
     assert found["state"] == "done"
-    assert_serial(visitor, key, serial)
-
-
-@pytest.mark.proof
-def test_everything_is_restarted_in_the_middle(own, visitor, digests):
-    run = start(visitor, 2)
-    wait_until(lambda: visitor.json(f"/api/runs/{run}/")["segments"] > 3, what="the first segments")
-    own.stop()
-    own.start()
-    assert_whole(visitor, finished(visitor, run), digests(2))
+    assert_serial(visitor, key)

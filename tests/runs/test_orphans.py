@@ -6,6 +6,7 @@ import sqlite3
 import subprocess
 import sys
 from contextlib import closing, suppress
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -50,48 +51,40 @@ def assert_all_end(pids):
 
 
 def start_long_run(stack):
+    """Returns a function that cancels it."""
     visitor = Visitor(stack)
     run = visitor.post("/api/runs/", {"document": LONG})["id"]
-    wait_until(lambda: visitor.json(f"/api/runs/{run}/")["state"] == "running", what="the run", every_s=0.5)
+    wait_until(lambda: visitor.json(f"/api/runs/{run}/")["state"] == "running", what="the run", every_s=0.1)
+    return partial(visitor.post, f"/api/runs/{run}/cancel/", {})
 
 
-@pytest.fixture
-def own(tmp_path):
-    stack = Stack(tmp_path, DISTVIZ_WORKERS="1", DISTVIZ_LEASE_S="120", **as_macos(MACOS))
+def create_stack(var):
+    return Stack(var, DISTVIZ_WORKERS="1", DISTVIZ_LEASE_S="120", **as_macos(MACOS))
+
+
+@pytest.fixture(scope="module")
+def installed(tmp_path_factory):
+    stack = create_stack(tmp_path_factory.mktemp("var"))
     yield stack
-    if stack.runs():
-        stack.process.send_signal(signal.SIGCONT)
     stack.stop()
 
 
-def test_sigkill_during_preparation(own):
+@pytest.fixture
+def own(installed):
+    """Started again if an earlier test has ended it."""
+    yield installed if installed.runs() else installed.start()
+    if installed.runs():
+        installed.process.send_signal(signal.SIGCONT)
+
+
+def test_sigkill_during_preparation(tmp_path):
+    own = create_stack(tmp_path)
     with subprocess.Popen(own.command, cwd=ROOT, env=own.environment) as supervisor:
         try:
             os.kill(running(supervisor.pid, "distviz prepare")[0], signal.SIGSTOP)  # so that it cannot just finish
             everybody = descendants(supervisor.pid, f"DISTVIZ_VAR={own.var}")
         finally:
             supervisor.kill()
-    assert_all_end(everybody)
-
-
-def test_sigkill_under_load_then_immediate_restart_then_hangup(own):
-    own.start()
-    web = own.pids()["web"]
-    os.kill(web, signal.SIGKILL)
-    wait_until(lambda: own.pids()["web"] not in (None, web), what="another web server")
-    wait_until(lambda: responds(own), what="the home page", every_s=0.5)
-    start_long_run(own)
-    for words in ("billiard.spawn", "jobs.start", "reconcile"):
-        running(own.process.pid, words)
-    everybody = descendants(own.process.pid, f"DISTVIZ_VAR={own.var}")
-    own.process.kill()
-    own.process.wait()
-    try:
-        own.start()
-    finally:
-        assert_all_end(everybody)
-    everybody = descendants(own.process.pid, f"DISTVIZ_VAR={own.var}")
-    own.process.send_signal(signal.SIGHUP)
     assert_all_end(everybody)
 
 
@@ -110,17 +103,40 @@ def stop_outside_a_write(stack, pid):
 
 @pytest.mark.parametrize("modules", [NO_PRCTL, MACOS], ids=["forked", "spawned"])
 def test_sigkill_of_a_deployed_worker(own, modules):
-    own.start()
+    wait_until(lambda: (pid := own.pids()["worker"]) and alive(pid), what="a worker")
     own.process.send_signal(signal.SIGSTOP)  # so that it does not replace its own worker
     os.killpg(own.pids()["worker"], signal.SIGKILL)
     command = [sys.executable, "-m", "celery", "--quiet", "--app", "distviz", "worker", "--pool", "prefork", "--concurrency", "1"]
     environment = own.environment | as_macos(modules) | {"REDIS_URL": own.redis_url(), "DEPLOYED": str(own.var)}
     with subprocess.Popen(command, cwd=ROOT, env=environment) as worker:
         try:
-            start_long_run(own)
+            cancel = start_long_run(own)
             (job,) = (pid for parent in children(worker.pid) for pid in children(parent))
             stop_outside_a_write(own, job)  # like compiled code, it now runs no Python signal handler
             everybody = descendants(worker.pid, f"DEPLOYED={own.var}")
         finally:
             worker.kill()
+    assert_all_end(everybody)
+    cancel()
+
+
+def test_sigkill_under_load_then_immediate_restart_then_hangup(own):
+    web = own.pids()["web"]
+    os.kill(web, signal.SIGKILL)
+    wait_until(lambda: own.pids()["web"] not in (None, web), what="another web server")
+    wait_until(lambda: responds(own), what="the home page", every_s=0.1)
+    cancel = start_long_run(own)
+    for words in ("billiard.spawn", "jobs.start", "reconcile"):
+        running(own.process.pid, words)
+    everybody = descendants(own.process.pid, f"DISTVIZ_VAR={own.var}")
+    own.process.kill()
+    own.process.wait()
+    try:
+        own.start()
+    finally:
+        assert_all_end(everybody)
+    assert not own.said("with the password")
+    cancel()
+    everybody = descendants(own.process.pid, f"DISTVIZ_VAR={own.var}")
+    own.process.send_signal(signal.SIGHUP)
     assert_all_end(everybody)

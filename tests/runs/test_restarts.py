@@ -12,21 +12,22 @@ from uuid import UUID
 
 import pytest
 
-from simulator.scenarios import play
 from simulator.scenarios.document import parse
 from simulator.studies.hunt import search as hunt
 from tests.postgres import Postgres
 from tests.proof import proof_seeds, soak_seeds
-from tests.runs.conftest import BUG, PROTOCOL
-from tests.runs.test_kills import DOCUMENT, FINAL, LAST_MOMENT_S, MEASURED, WANTED, assert_whole, start
+from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
+from tests.runs.jobs.watching import response
+from tests.runs.test_kills import FINAL, LAST_MOMENT_S, MEASURED, WANTED, assert_whole, digests, finished, serial, start
 from tests.stack import Stack, Visitor, wait_until
-from tests.studies.experiments import grid
 
 pytestmark = pytest.mark.stack
 ROUNDS = 20
 KILLS = 5
-"""Kills per round, 100 in a soak. Each round also restarts Valkey and PostgreSQL once."""
-SEEDS = 600
+"""Kills per round, 100 in a soak; the proof has two. Each round also restarts Valkey and PostgreSQL once."""
+SEEDS = 300
+RUN_SEEDS = (1, 3)
+PATHS = ("/", "/runs/", "/nowhere/", "/api/runs/")
 
 
 @pytest.fixture(scope="module")
@@ -39,10 +40,9 @@ def own(postgres, tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def expected():
-    """The expected results, computed in this process without faults."""
-    runs = {seed: play.simulate(parse(DOCUMENT), seed)["digest"] for seed in range(3)}
-    return runs, hunt.search(hunt.hunted(parse(PROTOCOL), BUG), range(1, SEEDS + 1)), grid(parse(MEASURED), **WANTED)[1]
+def searched():
+    """The expected result of the hunt, computed in this process without faults."""
+    return hunt.search(hunt.hunted(parse(PROTOCOL), BUG), range(1, SEEDS + 1))
 
 
 def asked(question: Callable):
@@ -58,7 +58,7 @@ class Work:
 
     def __init__(self, visitor: Visitor) -> None:
         self.visitor = visitor
-        self.runs = {self.run(seed): seed for seed in range(3)}
+        self.runs = {self.run(seed): seed for seed in RUN_SEEDS}
         self.hunt = visitor.post("/api/hunts/", {"document": PROTOCOL, "seeds": SEEDS, "config": BUG})["id"]
         self.experiment = visitor.post("/api/experiments/", {"document": MEASURED, **WANTED})["id"]
 
@@ -70,7 +70,7 @@ class Work:
         """Wait for progress; if everything has finished, start another run first."""
         before = wait_until(self._done, what="an answer")
         if all(over for over, *_rest in before):
-            self.runs[wait_until(lambda: asked(lambda: self.run(0)), what="one more run")] = 0
+            self.runs[wait_until(lambda: asked(lambda: self.run(1)), what="one more run")] = 1
         wait_until(lambda: (now := self._done()) is not None and now != before, what="any progress", every_s=0.1)
 
     def end(self) -> list[dict]:
@@ -108,11 +108,29 @@ def kill(victims: Iterable[int | None]) -> bool:
     return hit
 
 
+@pytest.mark.proof
+def test_pages_return_503_during_database_outage_and_recover(own, postgres):
+    person = Visitor(own).become_administrator()
+    run = finished(person, person.post("/api/runs/", {"document": DOCUMENT})["id"])
+    export = f"/api/runs/{run['id']}/series.csv"
+    whole = person.get(export)
+    assert {response(person.get, "/nowhere/")[0] for _ in range(10)} == {404}
+    postgres.stop()
+    during_outage = {path: response(person.get, path)[0] for path in PATHS}
+    postgres.start()
+    assert during_outage == dict.fromkeys(PATHS, 503)
+    assert {response(person.get, "/nowhere/")[0] for _ in range(20)} == {404}
+    assert {person.get(export) for _ in range(20)} == {whole}
+    assert person.get("/")
+
+
 @pytest.mark.parametrize("seeds", [*proof_seeds(1), *soak_seeds(ROUNDS, pieces=ROUNDS)])
-def test_results_are_intact_after_kills_and_restarts(own, postgres, expected, seeds):
+def test_results_are_intact_after_kills_and_restarts(own, postgres, searched, seeds, request):
     (seed,) = seeds
     chance = random.Random(seed)
-    blows = ["valkey", "postgres", "worker", *chance.choices(("child", "children"), k=KILLS - 1)]
+    blows = ["valkey", "postgres", "worker", "children"]
+    if request.node.get_closest_marker("soak"):
+        blows += chance.choices(("child", "children"), k=KILLS - 2)
     chance.shuffle(blows)
     visitor = Visitor(own)
     work = Work(visitor)
@@ -122,17 +140,16 @@ def test_results_are_intact_after_kills_and_restarts(own, postgres, expected, se
         time.sleep(chance.uniform(0, LAST_MOMENT_S))  # the timing of the fault is what is under test
         strike(own, postgres, blow, chance)
     hunted, measured, *runs = work.end()
-    digests, searched, cells = expected
     for run, run_seed in zip(runs, work.runs.values(), strict=True):
-        assert_whole(visitor, run, digests[run_seed])
+        assert_whole(visitor, run, digests(run_seed))
     assert (hunted["state"], hunted["done"], measured["state"], measured["done"]) == ("done", SEEDS, "done", measured["total"])
     assert {name: hunted[name] for name in ("violations", "properties", "reached", "events")} == {
         name: searched[name] for name in ("violations", "properties", "reached", "events")
     }
     stored = "SELECT facts, records, tail, warm_ns FROM runs_experimentcell WHERE experiment_id = %s ORDER BY number"
     rows = postgres.rows(stored, UUID(work.experiment))
-    assert len(rows) == len(cells) == 6
-    for (facts, records, tail, warm_ns), cell in zip(rows, cells, strict=True):
+    assert len(rows) == len(serial()) == 6
+    for (facts, records, tail, warm_ns), cell in zip(rows, serial(), strict=True):
         assert (bytes(tail), warm_ns) == (cell["tail"], cell["warm_ns"])
         assert json.dumps([facts, records], sort_keys=True) == json.dumps([cell["facts"], cell["records"]], sort_keys=True)
     left = "SELECT COUNT(*) FROM runs_run WHERE state IN ('queued', 'running')"

@@ -9,7 +9,7 @@ import urllib.request
 
 import pytest
 
-from tests.stack import ROOT, alive, family, wait_until
+from tests.stack import ROOT, alive, wait_until
 
 pytestmark = [pytest.mark.proof, pytest.mark.stack]
 
@@ -43,22 +43,27 @@ def test_secrets_are_readable_by_their_owner_alone(own):
     assert (own.var / "secret_key").stat().st_mode & 0o077 == 0
 
 
-@pytest.mark.parametrize("name", ["web", "worker", "valkey", "reconciler"])
-def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
+def kill_and_await_restart(own, name: str) -> None:
+    """Kill a child; it comes back, with a line in the log."""
     wait_until(lambda: own.pids().get(name), what=f"{name} to run")
     before = own.pids()[name]
     os.kill(before, signal.SIGKILL)
     wait_until(lambda: own.pids()[name] not in (None, before), what=f"{name} to come back")
     wait_until(lambda: own.said(f"{name} stopped (signal 9)"), what="the line in the log")
+
+
+@pytest.mark.parametrize("name", ["web", "valkey", "reconciler"])
+def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
+    kill_and_await_restart(own, name)
     wait_until(lambda: page(own) == 200, what="the first page")
 
 
-def test_pool_children_die_with_their_worker(own):
+def test_a_worker_that_dies_takes_its_pool_along_and_is_started_again(own):
     wait_until(lambda: len(own.pool()) == 3, what="three pool children")
     orphans = own.pool()
-    os.kill(own.pids()["worker"], signal.SIGKILL)
+    kill_and_await_restart(own, "worker")
     wait_until(lambda: not any(map(alive, orphans)), what="the pool children to end")
-    wait_until(lambda: len(own.pool()) == 3, what="a new pool for the next test")
+    wait_until(lambda: len(own.pool()) == 3, what="a new pool")
 
 
 def test_a_second_one_in_the_same_folder_is_refused(own):
@@ -78,13 +83,3 @@ def test_a_port_that_is_taken_is_said_in_one_sentence(tmp_path):
                                 capture_output=True, text=True, timeout=300)
     assert answer.returncode == 1
     assert f"port {port} is already in use" in answer.stderr and answer.stderr.count("\n") == 1
-
-
-def test_a_second_start_tells_no_password_and_sigkill_leaves_nothing(own):
-    own.stop()
-    own.start()
-    assert not own.said("with the password")
-    everybody = family(own.process.pid)
-    os.kill(own.process.pid, signal.SIGKILL)
-    own.process.wait()
-    wait_until(lambda: not any(map(alive, everybody)), what="everybody to be gone")

@@ -16,12 +16,17 @@ pytestmark = pytest.mark.proof
 LOG = b"time,work\n" + b"".join(b"%d.5,0.010\n" % second for second in range(2000))
 
 
+@pytest.fixture(scope="module")
+def shared_process():
+    yield
+    web_jobs.places.close()
+
+
 @pytest.fixture
-def in_a_job():
+def in_a_job(shared_process):
     """Run in the same context as a web request."""
     with web_jobs.serving(web_jobs.Client("somebody")):
         yield
-    web_jobs.places.close()
 
 
 @pytest.mark.parametrize("content", [LOG, gzip.compress(LOG, mtime=0)])

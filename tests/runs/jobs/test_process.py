@@ -4,6 +4,7 @@ import os
 import signal
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 from django.utils import translation
@@ -19,6 +20,7 @@ from tests.stack import ROOT, alive, wait_until
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 ROOMY = Limits(memory_mb=600, seconds=60)
+WITHOUT_PRELOADING = "from simulator.runs.jobs import start; start.PRELOADED = (); start.main()"
 
 
 def run(job_process, function, *arguments, within=ROOMY):
@@ -26,7 +28,19 @@ def run(job_process, function, *arguments, within=ROOMY):
 
 
 @pytest.fixture
-def started():
+def no_preloading(monkeypatch):
+    """Job processes skip the imports that take most of their start, and that no function of `work` needs."""
+    popen = subprocess.Popen
+
+    def start(command, **options):
+        module = command.index("-m")
+        return popen([*command[:module], "-c", WITHOUT_PRELOADING, *command[module + 2 :]], **options)
+
+    monkeypatch.setattr(process, "subprocess", SimpleNamespace(Popen=start, DEVNULL=subprocess.DEVNULL))
+
+
+@pytest.fixture
+def started(no_preloading):
     started = JobProcess()
     yield started
     started.stop()
@@ -57,7 +71,7 @@ def test_request_jobs_share_process_until_memory_limit(client, settings):
 
 
 @pytest.mark.proof
-def test_idle_process_exits_and_is_replaced(client, monkeypatch):
+def test_idle_process_exits_and_is_replaced(no_preloading, client, monkeypatch):
     first = web_jobs.call(work.expire_at_once)
     wait_until(lambda: not alive(first), what="the end of the idle process")
     second = web_jobs.call(os.getpid)
@@ -132,7 +146,7 @@ def test_job_dies_with_parent_even_while_holding_gil():
 
 
 @pytest.mark.proof
-def test_client_disconnect_ends_download_and_frees_slot(client):
+def test_client_disconnect_ends_download_and_frees_slot(no_preloading, client):
     pid = web_jobs.call(os.getpid)
     numbers = web_jobs.stream(work.numbers)
     assert [next(numbers), next(numbers)] == [0, 1]
@@ -143,7 +157,7 @@ def test_client_disconnect_ends_download_and_frees_slot(client):
 
 
 @pytest.mark.proof
-def test_partly_read_download_ends_with_request():
+def test_partly_read_download_ends_with_request(no_preloading):
     with serving(Client("somebody")):
         pid = web_jobs.call(os.getpid)
         numbers = web_jobs.stream(work.numbers)

@@ -12,29 +12,37 @@ import pytest
 from django.core.management import call_command
 
 from simulator.runs.runs import long_runs
+from tests.own_folder import example
 from tests.runs.jobs.watching import WEB_MB, Peaks, ended, impatient, response, small_run_finishes
 from tests.stack import Stack, Visitor, alive, children, wait_until
 
 pytestmark = [pytest.mark.proof, pytest.mark.stack]
 
 MEMORY_MB, TASK_S, LEASE_S = 700, 20, 3
-LOGS, HEALTHY, GROWS, HANGS = 3, 4, 5, 10
+LOGS, HEALTHY, GROWS, HANGS, HANGS_LATE = 3, 4, 5, 10, 20
 """The number of clients selects the fault. Each client requests 20 numbers per second."""
 
 FAULTS = f"""        self.last += 1
-        if self.last == 100 and self.options.clients in ({GROWS}, {HANGS}):
+        if self.last == 100 and self.options.clients in ({GROWS}, {HANGS}, {HANGS_LATE}):
             from tests.runs.jobs import work
+            if self.options.clients == {HANGS_LATE}:
+                work.use_up_time({TASK_S - LEASE_S}, least_s={2 * LEASE_S})
             work.grow() if self.options.clients == {GROWS} else work.block()
         if self.last == 1 and self.options.clients == {LOGS}:
             import logging
             logging.getLogger("simulator.test").error("a line from the job")
 """
+RING = example("add-a-system.md")
 seeds = count(1)
 
 
 @pytest.fixture(scope="module")
-def own(tmp_path_factory):
-    systems = tmp_path_factory.mktemp("systems")
+def systems(tmp_path_factory):
+    return tmp_path_factory.mktemp("systems")
+
+
+@pytest.fixture(scope="module")
+def own(systems, tmp_path_factory):
     call_command("new-system", "faulty", systems=systems)
     source = systems / "faulty.py"
     source.write_text(source.read_text().replace("        self.last += 1\n", FAULTS))
@@ -97,10 +105,11 @@ def test_out_of_memory_run_reports_error_and_keeps_segments(own):
 
 def test_hung_run_keeps_lease_and_one_process_until_time_limit(own):
     visitor, holders = Visitor(own), set()
-    path = start(visitor, HANGS)
+    path = start(visitor, HANGS_LATE)
     wait_until(lambda: holders.update(blocked(own.jobs())) or visitor.json(path)["state"] == "budget", every_s=0.2)
     run = visitor.json(path)
-    assert run["error"].startswith(f"Time limit reached after {TASK_S} s.") and run["segments"] == segments_before_the_fault(run, HANGS)
+    assert run["error"].startswith(f"Time limit reached after {TASK_S} s.")
+    assert run["segments"] == segments_before_the_fault(run, HANGS_LATE)
     assert len(holders) == 1 and not alive(holders.pop()) and not own.said(f"run {run['id']} was running with an expired lease")
 
 
@@ -187,3 +196,21 @@ def test_exports_work_through_jobs_and_document_reimports(own):
     assert response(visitor.get, f"{path}requests.csv")[0] == 409
     again = json.loads(visitor.send("/api/runs/import/", visitor.get(f"{path}document.json"), "application/json"))
     assert ended(visitor, f"/api/runs/{again['id']}/")["digest"] == run["digest"]
+
+
+def test_saved_code_is_hot_reloaded(own, systems):
+    visitor, before = Visitor(own), own.pids()
+
+    def run_ring(source):
+        (systems / "token_ring.py").write_text(source)
+        ring = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ring", "duration_s": 1}
+        return ended(visitor, f"/api/runs/{visitor.post('/api/runs/', {'document': ring})['id']}/")
+
+    first = run_ring(RING)
+    second = run_ring(RING.replace("quantity(5,", "quantity(3,"))
+    assert (first["state"], second["state"], len(first["nodes"]), len(second["nodes"])) == ("done", "done", 5, 3)
+    assert first["digest"] != second["digest"] and first["engine_version"] != second["engine_version"]
+    third = run_ring(RING.replace("ring = self.roster", "ring = self.rooster"))
+    assert third["state"] == "failed" and third["error"].startswith("token_ring.py, line 52: AttributeError")
+    assert run_ring(RING)["digest"] == first["digest"]
+    assert {name: own.pids()[name] for name in ("web", "worker")} == {name: before[name] for name in ("web", "worker")}

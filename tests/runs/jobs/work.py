@@ -55,6 +55,13 @@ def block():
         ctypes.PyDLL(None).pause()
 
 
+def use_up_time(seconds, least_s):
+    """Bring the job's time limit forward, as if it had already run for `seconds` more. A job without a limit gets none."""
+    left_s, _interval = signal.getitimer(signal.ITIMER_REAL)
+    if left_s:
+        signal.setitimer(signal.ITIMER_REAL, max(left_s - seconds, least_s))
+
+
 def numbers():
     yield from count()
 
