@@ -198,6 +198,11 @@ def test_hunt_finds_missing_fencing_regardless_of_field_name(own):
 
 
 @pytest.mark.proof
+def test_hunt_finds_no_violation_with_fencing(own):
+    assert violations(own, FIXED, "none", 12) == 0
+
+
+@pytest.mark.soak
 def test_hunt_finds_violations_in_a_third_of_seeds_only_without_fencing(own):
     assert 20 <= violations(own, FIXED, "no_fencing", 100, "uniform") <= 45
     assert violations(own, FIXED, "none", 100) == 0

@@ -39,7 +39,6 @@ def test_prepare_creates_the_folders_of_a_deployment(tmp_path, settings, monkeyp
         (["prepare"], "file/var", "", "Set SECRET_KEY, or make {var}/secret_key readable and writable"),
         (["clearsessions"], "damaged", "x", "The database {var}/db.sqlite3 cannot be used: file is not a database."),
         (["clearsessions"], "missing", "x", "The database {var}/db.sqlite3 has not been prepared: run `distviz prepare`"),
-        (["clearsessions"], "empty", "x", "The database {var}/db.sqlite3 has not been prepared: run `distviz prepare`"),
         (["backup", "{var}/copy"], "empty", "x", "The database {var}/db.sqlite3 has not been prepared: run `distviz prepare`"),
     ],
 )

@@ -110,6 +110,7 @@ def test_the_answer_is_the_serial_one_byte_for_byte(start, work, serial):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0")
 @pytest.mark.parametrize("seed", range(3))
 def test_the_order_of_the_steps_does_not_matter(start, work, serial, seed):
     experiment = start()
@@ -118,6 +119,7 @@ def test_the_order_of_the_steps_does_not_matter(start, work, serial, seed):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("kills2")
 @pytest.mark.parametrize("kills", [(2,), (1, 5, 9), (7, 8, 12, 13, 20)])
 def test_a_worker_that_is_killed_costs_time_not_truth(start, work, serial, monkeypatch, kills):
     record, calls = replication.record, []

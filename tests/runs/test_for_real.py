@@ -43,7 +43,7 @@ def first(db, who):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("clicks", [
-    [(4_210_000_000, CRASH)], [(4 * S, CRASH), (7 * S, {"kind": "restart", "target": "server-1"})],
+    [(4_210_000_000, CRASH), (7 * S, {"kind": "restart", "target": "server-1"})],
     [(7 * S, CRASH), (3 * S, {"kind": "rate", "params": {"factor": 2}})],
     [(5 * S, {"kind": "crash", "target": "server-2"})],  # which the scenario will find down at 6 s
     [(1, {"kind": "add_server"}), (2 * S, {"kind": "slow", "target": "server-4", "params": {"factor": 5}})],

@@ -105,6 +105,7 @@ def test_every_seed_is_searched_once_and_chunks_grow(hunt, work, monkeypatch):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0")
 @pytest.mark.parametrize("seed", range(3))
 def test_the_order_of_the_steps_does_not_matter(hunt, who, seed, work):
     work(random.Random(seed))

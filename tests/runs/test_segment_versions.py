@@ -54,6 +54,7 @@ def end_of(window: dict) -> dict:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("raft-membership", "store-write-skew")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_version_1_has_full_field_values(key):
     segments = played(key)
@@ -68,6 +69,7 @@ def test_version_1_has_full_field_values(key):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("raft-membership", "store-write-skew")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_both_versions_decode_identically(key):
     for payload in computed(library.builtin()[key].document()).payloads:

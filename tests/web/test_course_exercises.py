@@ -31,6 +31,7 @@ def text_of(html):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("zh-hans")
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
 def test_every_exercise_page_has_all_its_parts(client, language):
     files = kit_files("python")

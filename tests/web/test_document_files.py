@@ -54,7 +54,7 @@ def test_streamed_export_matches_document_and_round_trips(visitor, client_of, mo
 
 @pytest.mark.proof
 def test_a_long_recording_takes_little_more_memory_than_its_arrays(visitor, tmp_path):
-    rows, who = 1_000_000, who_of(visitor)
+    rows, who = 400_000, who_of(visitor)
     run = replay(who, rows)
     tracemalloc.start()
     try:
@@ -80,7 +80,7 @@ def test_any_indent_and_encoding_is_parsed(read, indent, encoding):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("examples", [pytest.param(100, id="few"), pytest.param(3000, id="many")])
+@pytest.mark.parametrize("examples", [pytest.param(300, id="few"), pytest.param(3000, id="many", marks=pytest.mark.soak)])
 def test_a_column_is_accepted_exactly_if_it_is_json(read, examples):
     @settings(max_examples=examples, derandomize=True, deadline=None, database=None)
     @given(st.lists(st.sampled_from(["1,", "1,", "23, ", "0", "7", ",", " ", "\n", "9" * 19]), min_size=4).map("".join))

@@ -42,6 +42,7 @@ def violating(challenge: Challenge, who: Who) -> Run:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except(*(key for key in GRADED if key != "raft-bug"))  # commit-bug takes the same paths, with a shorter trace
 @pytest.mark.parametrize("key", GRADED)
 def test_no_route_reveals_the_bug(visitor, key):
     """Pages list all bugs of a system, so the right one must appear exactly as often as some wrong one."""

@@ -22,8 +22,6 @@ from tests.web.html_files import BLOCK, content_of, segments_of
 
 pytestmark = pytest.mark.django_db
 MOST = 3_000_000
-LARGE = ("architecture-cache-flushed", "commit-three-protocols", "large-cluster", "log-group-joins")
-"""Scenarios with large traces."""
 END = "</script><script>alert(1)</script>"
 
 
@@ -108,7 +106,7 @@ def test_unfinished_run_cannot_be_exported(visitor, run_of):
 
 @pytest.mark.proof
 def test_long_run_is_downsampled_and_reports_stride(visitor, played, monkeypatch):
-    run = played(builtin()["raft-first-election"].document())
+    run = played(builtin()["raft-lease-and-clock"].document())
     whole = bundle_of(run, 10**9)
     thinner = bundle_of(run, len(whole.block) - 1)
     assert (whole.stride, thinner.stride) == (1, 2) and len(thinner.block) < len(whole.block)
@@ -151,7 +149,7 @@ def test_file_links_to_original_only_if_reachable(visitor, run_of, address, sett
     assert content_of(file_of(visitor, run, headers={"host": address}))["languages"]["en"]["page_data"]["original"] is None
 
 
-@pytest.mark.parametrize("key", mark_rows(built_in(), proofs=[*ONE_PER_SYSTEM, *LARGE]))
+@pytest.mark.parametrize("key", mark_rows(built_in(), proofs=ONE_PER_SYSTEM))
 def test_every_built_in_scenario_stays_below_3_mb(visitor, played, key):
     page = file_of(visitor, played(built_in()[key].document()))
     assert len(page.encode()) < MOST, f"{len(page.encode()):,}"

@@ -81,7 +81,7 @@ def test_a_sizing_shows_the_sizes_that_it_tried(visitor):
 @pytest.mark.proof
 def test_repeats_show_each_lane_in_its_colour(visitor):
     lanes = [LANES[1], {"title": "<i>Mine", "config": {"strategy": {"name": "least_connections"}}}]
-    report = repeated(visitor, create_comparison(DOCUMENT, lanes, who_of(visitor)))["report"]
+    report = repeated(visitor, create_comparison(DOCUMENT | {"duration_s": 2}, lanes, who_of(visitor)))["report"]
     series = next(finding["chart"]["series"] for finding in report["findings"] if finding["chart"])
     lines = rows(visitor)[0].lead.chart["lines"]
     assert [(line["label"], line["colour"]) for line in lines] == [*zip(["Random", "<i>Mine"], STRATEGY_COLOURS, strict=True)]

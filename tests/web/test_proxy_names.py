@@ -24,6 +24,8 @@ pytestmark = pytest.mark.django_db
 LANES = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
 QUICK = {"tests": ["none", "crash"], "seeds": 2, "fault_s": 3}
 CRASH = {"at_ns": 0, "action": {"kind": "crash", "target": "server-0"}}
+CRAWLED = ("nginx", "caddy")
+"""The proofs request every route for these products, and the soak for all."""
 _PARAMETER = re.compile(r"<(?:uuid:\w+|slug:key)>")
 
 
@@ -79,7 +81,30 @@ def save(owner, product, tmp_path):
     return create(owner, "/api/scenarios/", {"document": load(product, tmp_path).document() | {"duration_s": 12}})["key"]
 
 
+def assert_only_documents_store_names():
+    for model in apps.get_app_config("runs").get_models():
+        for row in model.objects.values():
+            assert [field for field, value in row.items() if field != "document" and MARKER in str(value)] == [], model
+
+
 @pytest.mark.proof
+@pytest.mark.parametrize("product", [product for product in FILES if product not in CRAWLED])
+def test_a_stranger_sees_no_names_in_a_scenario_or_its_results(product, owner, stranger, tmp_path):
+    key = save(owner, product, tmp_path)
+    run = create(owner, "/api/runs/", {"scenario": key})["id"]
+    execute(run, "test")
+    study = stress.compute(owner, {"scenario": key, **QUICK})
+    share_all()
+    tested = f"{stress.STRESS_TESTS}{study['id']}/"
+    for address in (f"/api/scenarios/{key}/", f"/api/runs/{run}/", f"/api/runs/{run}/document.json", tested, f"{tested}results.csv"):
+        response = stranger.get(address)
+        assert response.status_code == 200 and MARKER not in read_body(response), address
+    assert MARKER in json.dumps(study["stress"])
+    assert_only_documents_store_names()
+
+
+@pytest.mark.proof
+@pytest.mark.soak_except(*CRAWLED)
 @pytest.mark.parametrize("product", FILES)
 def test_no_route_shows_names_to_a_stranger(product, owner, stranger, tmp_path):
     key = save(owner, product, tmp_path)
@@ -100,9 +125,7 @@ def test_no_route_shows_names_to_a_stranger(product, owner, stranger, tmp_path):
     shown = {address: read_body(response) for address in list_addresses(keys) if (response := stranger.get(address)).status_code != 404}
     assert len(shown) > 50 and [address for address, text in shown.items() if MARKER in text] == []
     assert MARKER in json.dumps(stress.fetch(owner, studies[0])["stress"]) and MARKER in unpacked(owner.get(f"/api/scenarios/{key}/"))
-    for model in apps.get_app_config("runs").get_models():
-        for row in model.objects.values():
-            assert [field for field, value in row.items() if field != "document" and MARKER in str(value)] == [], model
+    assert_only_documents_store_names()
 
 
 @pytest.mark.slow

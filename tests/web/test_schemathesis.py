@@ -99,12 +99,19 @@ def noun_of(path: str) -> str:
     return path.split("/")[2] if path.count("/") > 2 else ""
 
 
-@pytest.mark.parametrize(("method", "path"), [
-    pytest.param(*one, id=" ".join(one), marks=[] if one[0].upper() in ("POST", "PATCH") else pytest.mark.proof) for one in operations()])
-@pytest.mark.parametrize(("mode", "examples"), [
-    pytest.param(GenerationMode.POSITIVE, 1, id="positive-1"),
-    *(pytest.param(mode, 5, id=f"{mode.value}-5", marks=pytest.mark.proof) for mode in GenerationMode),
-    *(pytest.param(mode, 20, id=f"{mode.value}-20", marks=pytest.mark.soak) for mode in GenerationMode)])
+def list_cases():
+    """Parameter values. The test fills in the path, so an operation without a body or a query gets the same request in every example."""
+    for method, path in operations():
+        facts = document()["paths"][path][method.lower()]
+        has_input = "requestBody" in facts or any(one["in"] == "query" for one in facts.get("parameters", ()))
+        rounds = [(GenerationMode.POSITIVE, 1, [] if method in ("POST", "PATCH") else pytest.mark.proof)]
+        rounds += [(mode, 3, pytest.mark.proof) for mode in GenerationMode if has_input]
+        rounds += [(mode, 20, pytest.mark.soak) for mode in GenerationMode]
+        for mode, examples, marks in rounds:
+            yield pytest.param(method, path, mode, examples, id=f"{mode.value}-{examples}-{method} {path}", marks=marks)
+
+
+@pytest.mark.parametrize(("method", "path", "mode", "examples"), list(list_cases()))
 def test_invented_requests(visitor, known, method, path, mode, examples):
     operation = loaded()[path][method]
     cookies = {name: cookie.value for name, cookie in visitor.cookies.items()}

@@ -3,6 +3,7 @@
 import errno
 import json
 import re
+import shutil
 from html import unescape
 from urllib.parse import urlsplit
 
@@ -19,20 +20,28 @@ from simulator.web.course.site import DRAFT, Site
 CONCEPT, SCENARIO = "leader-election", "paxos-one-proposer"
 
 
-def export(folder, **options):
-    Site(folder, **options).write([CONCEPT], [SCENARIO], lambda done, total: None)
+def export(folder):
+    site = Site(folder, server="https://lab.example.org/?a=1&b=2", source="https://example.org/distviz.zip")
+    site.write([CONCEPT], [SCENARIO], lambda done, total: None)
 
 
 def files(folder):
     return {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
 
 
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    """An export that no test changes."""
+    folder = tmp_path_factory.mktemp("site")
+    export(folder)
+    return folder
+
+
 @pytest.mark.proof
-def test_every_link_is_relative_and_leads_to_a_file_of_the_full_export(tmp_path):
-    export(tmp_path)
+def test_every_link_is_relative_and_leads_to_a_file_of_the_full_export(site):
     left_out = {*(f"concept-{key}.html" for key in content.concept_keys()), *(f"scenario-{key}.html" for key in builtin())}
     left_out |= {f"lesson-{key}.html" for key in lesson_keys()}
-    pages = list(tmp_path.rglob("*.html"))
+    pages = list(site.rglob("*.html"))
     assert len(pages) == 1 + 2 * (6 + len(content.exercise_keys()))
     for page in pages:
         text = page.read_text(encoding="utf-8")
@@ -46,8 +55,8 @@ def test_every_link_is_relative_and_leads_to_a_file_of_the_full_export(tmp_path)
 
 
 @pytest.mark.proof
-def test_exporting_again_gives_the_same_files_and_keeps_the_users_own(tmp_path):
-    export(tmp_path)
+def test_exporting_again_gives_the_same_files_and_keeps_the_users_own(site, tmp_path):
+    shutil.copytree(site, tmp_path, dirs_exist_ok=True)
     first = files(tmp_path)
     (tmp_path / "CNAME").write_text("course.example.org")
     for stale in (tmp_path / "en", tmp_path / DRAFT / "en"):  # of an earlier version, and of an export that was killed
@@ -62,11 +71,11 @@ def test_exporting_again_gives_the_same_files_and_keeps_the_users_own(tmp_path):
     ("failure", "message"),
     [(KeyboardInterrupt(), "was interrupted"), (OSError(errno.ENOSPC, "No space left"), r"Cannot export to /.+: No space left\.")],
 )
-def test_a_failed_export_keeps_the_earlier_one(tmp_path, monkeypatch, failure, message):
+def test_a_failed_export_keeps_the_earlier_one(site, tmp_path, monkeypatch, failure, message):
     def fail(_run):
         raise failure
 
-    export(tmp_path)
+    shutil.copytree(site, tmp_path, dirs_exist_ok=True)
     first = files(tmp_path)
     monkeypatch.setattr(live, "question_trace", fail)
     with pytest.raises((CommandError, KeyboardInterrupt), match=message):
@@ -89,9 +98,8 @@ def test_a_scenario_leads_back_to_the_concept_that_opened_it(tmp_path):
 
 
 @pytest.mark.proof
-def test_the_server_page_links_to_the_given_server_and_source(tmp_path):
-    export(tmp_path, server="https://lab.example.org/?a=1&b=2", source="https://example.org/distviz.zip")
-    text = (tmp_path / "zh-hans" / "server.html").read_text(encoding="utf-8")
+def test_the_server_page_links_to_the_given_server_and_source(site):
+    text = (site / "zh-hans" / "server.html").read_text(encoding="utf-8")
     assert 'href="https://lab.example.org/?a=1&amp;b=2"' in text
     assert 'href="https://example.org/distviz.zip"' in text
     assert "make run" in text

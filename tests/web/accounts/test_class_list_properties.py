@@ -14,7 +14,7 @@ from tests.fuzz import class_lists
 
 pytestmark = pytest.mark.slow
 
-EXAMPLES = [15, pytest.param(1000, marks=pytest.mark.proof)]
+EXAMPLES = [15, pytest.param(150, marks=pytest.mark.proof), pytest.param(1000, marks=pytest.mark.soak)]
 HEADERS = [
     ("Username", "Email address", "First name", "Last name"),
     ("SIS Login ID", "Student Email", "given_name", "Surname"),
@@ -98,10 +98,11 @@ def test_any_bytes_give_a_result_or_a_refusal_within_linear_work(examples):
     check()
 
 
+@pytest.mark.parametrize("length", [10_000, pytest.param(60_000, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("start", [b"", b"username,email,name\n"], ids=["bare", "header"])
 @pytest.mark.parametrize("piece", [b"x", b",", b"ab,", b'"', b'","', b"@", b"a@b.cc,", b"<", b"'", b"\xe9", b"\xe9 ", b"a,b;c|d\t"])
-def test_large_files_are_read_in_bounded_work_and_memory(start, piece):
-    line = piece * (60_000 // len(piece)) + b"x\n"
+def test_large_files_are_read_in_bounded_work_and_memory(start, piece, length):
+    line = piece * (length // len(piece)) + b"x\n"
     content = start + line * 8
     tracemalloc.start()
     try:
