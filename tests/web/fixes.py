@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from django.test import Client
 
+from simulator.systems.load_balancer.remedies.base import DEPLOYS, KINDS
 from tests.web.stress import post, take_step
 
 FIXES = "/api/fixes/"
@@ -26,6 +27,11 @@ server {
     }
 }
 """
+
+
+def lock_all_but(*kinds: str) -> dict[str, list[str]]:
+    """The part of a request that keeps the search in a load balancer short."""
+    return {"locks": [kind for kind in KINDS if kind not in (*kinds, DEPLOYS)]}
 
 
 def start(client: Client, body: Mapping[str, object]) -> dict:

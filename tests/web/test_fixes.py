@@ -17,14 +17,16 @@ from simulator.runs.studies import stages
 from simulator.runs.studies.worker import open_for_work
 from simulator.studies.fix.search import conclusion
 from simulator.studies.stress.balancer.pool import describe_pool
+from simulator.systems.load_balancer.remedies.base import SERVERS
 from tests.studies.fix_searches import FILES
 from tests.web import stress
 from tests.web.every_route import addresses, read
-from tests.web.fixes import FIXES, NGINX, SMALL, compute, fetch, start
+from tests.web.fixes import FIXES, NGINX, SMALL, compute, fetch, lock_all_but, start
 from tests.web.my_work import expanded, rows
 from tests.web.stress import POOL, STRESS_TESTS, post, take_step
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+RETRIES = lock_all_but("retries")
 
 
 @pytest.fixture(autouse=True)
@@ -43,8 +45,8 @@ def import_nginx(client: Client) -> dict[str, object]:
 
 
 def test_rest_gives_the_result_of_the_python_api_also_after_a_restart(visitor):
-    expected = json.loads(json.dumps(distviz.fix(describe_pool(POOL), **SMALL).result.document()))
-    search = start(visitor, {"pool": POOL})
+    expected = json.loads(json.dumps(distviz.fix(describe_pool(POOL), **SMALL, **RETRIES).result.document()))
+    search = start(visitor, {"pool": POOL} | RETRIES)
     assert take_step(search) and take_step(search)
     row = Experiment.objects.get()
     stages.restart(open_for_work(row))
@@ -61,13 +63,13 @@ def test_rest_gives_the_result_of_the_python_api_also_after_a_restart(visitor):
 
 
 def test_a_finished_search_opens_without_being_replayed(visitor, monkeypatch):
-    search = compute(visitor, {"pool": POOL})
+    search = compute(visitor, {"pool": POOL} | RETRIES)
     monkeypatch.delattr(conclusion, "search")
     assert search["fix"]["fixes"] and fetch(visitor, search)["fix"] == search["fix"]
 
 
 def test_a_fix_can_be_watched_downloaded_and_saved(visitor):
-    search = compute(visitor, {"pool": POOL})
+    search = compute(visitor, {"pool": POOL} | RETRIES)
     own, fix = f"{FIXES}{search['id']}/", search["fix"]["fixes"][0]
     url = post(visitor, f"{own}watch/", {"row": fix["key"], "test": fix["focus"]}).json()["url"]
     before, after = Comparison.objects.get(pk=url.split("/")[2]).runs.order_by("lane")
@@ -101,13 +103,13 @@ def test_the_patch_applies_to_the_uploaded_file_and_gives_the_simulated_setup(vi
 
 
 def test_a_second_round_starts_from_the_patched_file(visitor, tmp_path: Path):
-    first = compute(visitor, import_nginx(visitor))
+    first = compute(visitor, import_nginx(visitor) | RETRIES)
     own, key = f"{FIXES}{first['id']}/", first["fix"]["fixes"][0]["key"]
     (file := tmp_path / "nginx.conf").write_bytes(NGINX)
     subprocess.run(["git", "apply"], input=upload(visitor, f"{own}patch/", NGINX, key=key).content, cwd=tmp_path, check=True)
     saved = post(visitor, f"{own}scenario/", {"key": key}).json()
     traffic = {"rate_per_s": 100, "service_ms": 50, "workers": 4}  # with guesses, the overload would be undecided
-    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3, "traffic": traffic})
+    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3, "traffic": traffic} | lock_all_but(SERVERS))
     address, fix = f"{FIXES}{second['id']}/patch/", second["fix"]["fixes"][-1]
     response = upload(visitor, address, file.read_bytes(), key=fix["key"])
     assert response.status_code == 200, response.content
@@ -159,7 +161,7 @@ def test_budgets_and_idempotency_keys_apply(visitor, monkeypatch):
 
 def test_only_its_owner_sees_it_until_it_is_shared_and_my_work_shows_its_verdict(visitor, client_of, person):
     run = post(visitor, "/api/runs/", {"document": describe_pool(POOL)}).json()
-    search, stranger = compute(visitor, {"run": run["id"]}), client_of(person())
+    search, stranger = compute(visitor, {"run": run["id"]} | RETRIES), client_of(person())
     page = " ".join(expanded(visitor).split())
     assert len(rows(visitor)) == 1 and "1 search for a fix" in page and " ".join(search["report"]["headline"].split()) in page
     own, experiment, key = f"{FIXES}{search['id']}/", f"/api/experiments/{search['id']}/", search["fix"]["best"]

@@ -17,9 +17,10 @@ from tests.studies.questions import single
 from tests.study_socket import apply_changes
 from tests.web.browser import Browser, announced, story
 from tests.web.conftest import DOCUMENT, who_of
+from tests.web.fixes import lock_all_but
 from tests.web.stress import POOL, SMALL, STRESS_TESTS, compute, fetch, post, start, take_step
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 QUESTION = {"document": single(60, duration_s=5), "question": "size", "component": "api"}
 
@@ -62,8 +63,8 @@ def count_conclusions(monkeypatch) -> list[object]:
     ("route", "body"),
     [
         (STRESS_TESTS, {"pool": POOL, **SMALL}),
-        pytest.param("/api/fixes/", {"pool": POOL, **SMALL}, marks=pytest.mark.slow),
-        pytest.param("/api/questions/", QUESTION, marks=pytest.mark.slow),
+        ("/api/fixes/", {"pool": POOL, **SMALL, **lock_all_but("retries")}),
+        ("/api/questions/", QUESTION),
     ],
     ids=["stress", "fix", "question"],
 )

@@ -26,7 +26,7 @@ def list_strategies(test: dict) -> list[str]:
 
 @pytest.mark.parametrize("proxy", [None, *PROXY_NAMES])
 def test_a_pool_has_its_servers_its_load_and_the_defaults_of_its_proxy(visitor, proxy):
-    test = compute(visitor, {"pool": POOL | {"workers": 2, "rate_per_s": 100, "proxy": proxy}, "tests": ["crash"]})
+    test = start(visitor, {"pool": POOL | {"workers": 2, "rate_per_s": 100, "proxy": proxy}, "tests": ["crash"]})
     config = test["document"]["config"]
     assert [group["slots"] for group in config["servers"] for _server in range(group["count"])] == [2] * 4
     assert (config["arrivals"]["rate_per_s"], config["service"]["mean_ms"]) == (100, 50)

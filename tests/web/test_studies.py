@@ -16,10 +16,11 @@ from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.study import Limits, Performed, Stage, TaskStudy
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 from tests.studies.questions import single
+from tests.web.fixes import lock_all_but
 from tests.web.my_work import rows
 from tests.web.stress import POOL, SMALL, post
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 STUDIES = "/api/studies/"
 SHORT = {**DOCUMENT, "duration_s": 2}
@@ -83,7 +84,6 @@ def compute_here(study):
     return results
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "document", "request_"),
     [
@@ -91,7 +91,7 @@ def compute_here(study):
         pytest.param("experiment", SHORT, {"kind": "sizing", "seeds": 5, "sizing": {"low": 2, "high": 5, "below_ms": 100}}, id="sizing"),
         pytest.param("hunt", BUGGY, {"seeds": 40}, id="hunt"),
         pytest.param("stress", describe_pool(POOL), SMALL, id="stress"),
-        pytest.param("fix", describe_pool(POOL), SMALL, id="fix", marks=pytest.mark.proof),
+        pytest.param("fix", describe_pool(POOL), SMALL | lock_all_but("retries"), id="fix", marks=pytest.mark.proof),
         pytest.param("question", single(10), {"key": "down", "component": "api"}, id="question"),
     ],
 )
