@@ -12,6 +12,8 @@ import pytest
 from distviz import preparing
 from tests.stack import ROOT, STOP_S
 
+pytestmark = pytest.mark.slow
+
 PARENT = """
 import os, signal, subprocess, sys
 {before}

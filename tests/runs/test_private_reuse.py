@@ -12,7 +12,7 @@ from tests.runs.test_execute import after
 
 __all__ = ["at_once", "quick"]
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 MS = 1_000_000
 LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "least_connections")]
 

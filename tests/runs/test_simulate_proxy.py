@@ -13,6 +13,8 @@ from tests.runs.proxy_inputs import FILES, NGINX, REQUESTS, SCENARIO
 from tests.validation import store
 from tests.validation.cases import SETUPS
 
+pytestmark = pytest.mark.slow
+
 MAPPING = json.dumps({"format": "csv", "time": "time", "demand": "work", "demand_factor": 1})
 
 

@@ -13,6 +13,8 @@ from simulator.runs.scheduling import workers
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 from tests.runs.test_experiments import WANTED
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _asked_anew(monkeypatch):

@@ -6,8 +6,12 @@ import itertools
 import numpy as np
 import pytest
 from django.contrib.auth import get_user_model
+from django.contrib.auth.middleware import AuthenticationMiddleware
+from django.contrib.sessions.middleware import SessionMiddleware
 from django.core.cache import cache
-from django.test import Client
+from django.http import HttpResponse
+from django.middleware.csrf import CsrfViewMiddleware, get_token
+from django.test import Client, RequestFactory
 from django.utils import translation
 
 from simulator.engine import simulation as engine
@@ -17,6 +21,7 @@ from simulator.stage import codec
 from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who
 from simulator.runs.models import Recording, Run, Segment, State
+from simulator.web.who import remembered
 from tests.runs.files import store_recording
 
 DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Ten servers", "duration_s": 10,
@@ -61,8 +66,16 @@ def client_of():
 def visitor(client_of, db):
     """A visitor's client that has a session, as after a look at any page in open mode."""
     client = client_of()
-    client.get("/judge/")
+    pages = SessionMiddleware(CsrfViewMiddleware(AuthenticationMiddleware(blank_page)))
+    client.cookies.update(pages(RequestFactory().get("/")).cookies)
     return client
+
+
+def blank_page(request) -> HttpResponse:
+    """Sets the cookies of a real page. Rendering one would take longer than most tests."""
+    remembered(request)
+    get_token(request)
+    return HttpResponse()
 
 
 def who_of(client: Client, user=None, open_mode: bool = True) -> Who:

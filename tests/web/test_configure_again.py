@@ -8,7 +8,7 @@ from simulator.runs.runs import creation
 from simulator.runs.shelf import change_scenario
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def test_a_run_returns_to_the_form_that_it_came_from_whatever_its_title(visitor, scenario_of, client_of, person):
@@ -62,7 +62,6 @@ def test_the_form_of_a_comparison_has_its_lanes_seed_and_faults(visitor, client_
     assert client_of(person()).get(url).status_code == 404
 
 
-@pytest.mark.slow
 def test_every_offered_system_has_a_form_whose_setup_can_be_run(visitor):
     offered = [system["key"] for system in visitor.get("/new/").context["systems"]]
     assert {"load_balancer", "raft", "architecture"} < set(offered)

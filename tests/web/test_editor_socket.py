@@ -19,7 +19,7 @@ from simulator.web.socket import editor as socket
 from tests.studies.edit.comparing import QUICK, SHOP, compare
 from tests.web.browser import PATIENCE_S, Browser, opened
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 SMALL = QUICK | {"tests": ["none", "crash"]}
 ENDLESS = {"tests": ["none"], "seeds": 100, "fault_s": 5000}
@@ -87,7 +87,6 @@ def processes(monkeypatch):
     editor.pool.close()
 
 
-@pytest.mark.slow
 def test_an_edit_gets_the_numbers_of_a_direct_comparison_in_the_pages_language(visitor, processes):
     async def talk(page):
         await page.say(do="warm")
@@ -105,7 +104,6 @@ def test_an_edit_gets_the_numbers_of_a_direct_comparison_in_the_pages_language(v
     assert len(processes) == 1
 
 
-@pytest.mark.slow
 def test_long_work_is_cancelled_without_losing_the_process_which_then_serves_another_page(visitor, processes):
     async def talk(page):
         await page.open(conditions=ENDLESS)
@@ -123,7 +121,6 @@ def test_long_work_is_cancelled_without_losing_the_process_which_then_serves_ano
     assert len(processes) == 1
 
 
-@pytest.mark.slow
 def test_an_idle_editor_gives_up_its_process_and_can_open_again(visitor, processes, monkeypatch):
     monkeypatch.setattr(editor, "IDLE_S", 0)
 
@@ -135,7 +132,6 @@ def test_an_idle_editor_gives_up_its_process_and_can_open_again(visitor, process
     converse(visitor, talk)
 
 
-@pytest.mark.slow
 def test_a_client_at_its_limit_takes_the_process_of_its_idle_page_but_not_of_a_working_one(visitor, processes, monkeypatch):
     async def talk(first):
         await first.open()
@@ -153,7 +149,6 @@ def test_a_client_at_its_limit_takes_the_process_of_its_idle_page_but_not_of_a_w
     assert len(processes) == 1
 
 
-@pytest.mark.slow
 def test_the_time_limit_and_a_kill_end_the_conversation_but_not_the_socket(visitor, processes, settings):
     async def talk(page):
         usual, settings.DISTVIZ_TASK_S = settings.DISTVIZ_TASK_S, 0.001
@@ -166,7 +161,6 @@ def test_the_time_limit_and_a_kill_end_the_conversation_but_not_the_socket(visit
     assert [(heard["is"], heard["error"]["status"]) for heard in converse(visitor, talk)] == [("ended", 413), ("ended", 500)]
 
 
-@pytest.mark.slow
 def test_a_refused_open_drops_the_former_base(visitor, processes, settings):
     settings.DISTVIZ_THROTTLES = {"heavy-visitor": (1, 3600)}
 
@@ -178,7 +172,6 @@ def test_a_refused_open_drops_the_former_base(visitor, processes, settings):
     converse(visitor, talk)
 
 
-@pytest.mark.slow
 def test_the_server_keeps_no_text(visitor, processes, monkeypatch, tmp_path, capfd, caplog):
     marker = "marker7f3a"
     text = SHOP.replace("shop", marker) + f"# {marker}\n"

@@ -12,7 +12,7 @@ from tests.runs.study_steps import step_experiment
 from simulator.runs.models import Experiment
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 GRID = {"axes": [{"path": "strategy", "values": [{"name": "random"}, {"name": "round_robin"}]}, {"path": "arrivals.rate_per_s", "values": [40, 80]}],
         "seeds": 2, "duration_s": 5}
 SIZING = {"kind": "sizing", "axes": [{"path": "strategy", "values": [{"name": "random"}]}], "seeds": 5, "duration_s": 5, "config": {"arrivals": {"rate_per_s": 80}},

@@ -7,7 +7,7 @@ import pytest
 from tests.runs.import_inputs import FILES, command
 from tests.web.architecture_uploads import ARCHITECTURE, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.mark.parametrize("name", ["compose.yaml", "shop.yaml", "otlp.json"])

@@ -11,6 +11,8 @@ from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 from tests.web.small_course import course_of, small_course  # noqa: F401  (a fixture)
 
+pytestmark = pytest.mark.slow
+
 
 def stage_of(client, address: str) -> dict:
     """The page data of the stage that a POST to `address` opens."""

@@ -18,7 +18,7 @@ from simulator.runs.shelf import load_builtin, parsed, save_scenario
 from simulator.web.admin.revisions import RevisionAdmin
 from tests.web.conftest import DOCUMENT, who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 JSON = "application/json"
 

@@ -15,6 +15,8 @@ from simulator.scenarios import play
 from simulator.studies import registry
 from tests.web.stress import post
 
+pytestmark = pytest.mark.slow
+
 RECIPE = (Path(__file__).parents[2] / "docs/internals/recipes.md").read_text(encoding="utf-8").split("\n## A study\n")[1]
 STUDY, REGISTRATION, PROGRAM = map(dedent, re.findall(r"```\w+\n(.*?)```", RECIPE, re.DOTALL)[:3])
 

@@ -16,7 +16,7 @@ from tests.runs.import_inputs import QUERIES
 from tests.web.architecture_uploads import upload
 from tests.web.test_experiments import post
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 FEW = "Too few traces to measure p99"
 NOTE = "This rests on guessed values: the cores of orders; the load from clients."
