@@ -7,24 +7,35 @@ from pathlib import Path
 import pytest
 from django.core.management import call_command
 
-from tests.released.release import HERE, RELEASES, SHARED, Release, name_of, unpack
+from tests.released.release import HERE, LAST, RELEASES, SHARED, Release, name_of, unpack
 from tests.released.server import Server, serving, tasks_at_once
 
 __all__ = ["copies", "tasks_at_once"]
 
-WITH_ONE_ARCHIVE = (*RELEASES, "shared-fccde2f")
-"""The quick copies of a cheap test. Each further archive would have to be unpacked and upgraded."""
+LAST_ARCHIVE = f"shared-{LAST}"
+EVERY_COPY = (*RELEASES, *(f"shared-{name}" for name in RELEASES))
+FULLEST = LAST_ARCHIVE if (SHARED / f"{LAST}.tar.xz").exists() else LAST
+"""The copy of the last release for an expensive test. The archive has all that the small copy has, but is not on every machine."""
 
 _unpacked: dict[Path, Release] = {}
 
 
 def copies(
-    since: str = RELEASES[0], quick: Sequence[str] = RELEASES, large: bool = True, until: str = RELEASES[-1]
+    since: str = RELEASES[0],
+    until: str = LAST,
+    large: bool = True,
+    quick: Sequence[str] = RELEASES,
+    proof: Sequence[str] = (FULLEST,),
 ) -> pytest.MarkDecorator:
-    """Run a test on each copy of the releases from `since` to `until`. Those that `quick` does not name are proofs."""
+    """Run a test on each copy of the releases from `since` to `until`.
+
+    The copies in `quick` have only the test's own markers. Of the others, those in `proof` are proofs, and the rest belong to the soak.
+    """
+    assert {*quick, *proof} <= set(EVERY_COPY), "a misspelt name would move its copy to the soak"
+    marks = dict.fromkeys(proof, pytest.mark.proof) | dict.fromkeys(quick, ())
     names = RELEASES[RELEASES.index(since) : RELEASES.index(until) + 1]
     sources = [HERE / name for name in names] + [SHARED / f"{name}.tar.xz" for name in names if large]
-    rows = [pytest.param(source, id=name_of(source), marks=() if name_of(source) in quick else pytest.mark.proof) for source in sources]
+    rows = [pytest.param(source, id=name_of(source), marks=marks.get(name_of(source), pytest.mark.soak)) for source in sources]
     return pytest.mark.parametrize("release", rows, indirect=True)
 
 

@@ -7,11 +7,12 @@ The result is `kept.json`, with ids, accounts and the secret key, and `files.tar
 
     var/db.sqlite3      the database; its segments are stored uncompressed here and compressed again when it is unpacked
     runs.json           id, digest and system of the local user's runs
-    NAME.KIND.json      runs, scenarios, experiments, stress tests, searches for a fix and a challenge as documents
+    NAME.KIND.json      runs, scenarios, experiments, stress tests, searches for a fix, edits and a challenge as documents
     openapi.json, help/, inputs/, exports/, extensions/
     lessons/, reports/, my_work.json
     stress/, fixes/     the responses and CSV files of stress tests; the responses, fixed scenarios and patches of searches
-    browser/            the links, storage and exported work of an interactive site
+    edits/, studies/    the requests, Markdown and SARIF of edits; the requests, responses and raw results of studies
+    browser/            the links, storage and exported work of an interactive site; the editor's link and drafts
     manual/, kit/       the manual without Internals, and what `maelstrom new` writes (small copies only)
     programs/           the files of the folder `programs` beside this one, and their output in programs/expected/
     site/               the marker and the first page of a static site (small copies only)
@@ -20,7 +21,7 @@ The result is `kept.json`, with ids, accounts and the secret key, and `files.tar
     segments.json       {run id: SHA-256 of its segments in version 1, uncompressed} (small copies only)
     home.playback       the beginning of the playback of the home page (small copies only)
 
-Afterwards run signatures.py and add NAME to RELEASES in release.py. The key, passwords and tokens in a copy open nothing but that copy.
+It needs Chromium. Afterwards add NAME to RELEASES in release.py. The key, passwords and tokens in a copy open nothing but that copy.
 """
 
 import io
@@ -52,16 +53,19 @@ def main(target: Path) -> None:
         from django.test import override_settings
 
         from tests.lessons.fixture import write_lesson
-        from tests.released import make_data, make_files, make_programs, make_stress, server
+        from tests.released import make_configs, make_data, make_files, make_programs, make_stress, make_studies, server
 
         os.environ["DISTVIZ_LESSONS"] = str(write_lesson(folder / "lessons").parent)
-        with server.tasks_at_once(), override_settings(**server.SETTINGS, **server.SINGLE_USER, SECRET_KEY=SECRET_KEY):
+        secrets = {"SECRET_KEY": SECRET_KEY, "PASSWORD_HASHERS": server.PASSWORD_HASHERS}
+        with server.tasks_at_once(), override_settings(**server.SETTINGS, **server.SINGLE_USER, **secrets):
             sources = make_data.write_extensions(folder / "extensions")
             recorded = make_programs.recorded_runs(Path(scratch, "recorded"))
             with server.extensions(sources, Path(scratch, "systems")):
                 kept, clients = make_data.fill(recorded)
                 make_files.write(folder, kept, clients)
+                make_configs.write(folder, clients[LOCAL])
                 make_stress.write(folder, kept, clients[LOCAL])
+                make_studies.write(folder, kept, clients[LOCAL])
         make_programs.write(folder, Path(scratch, "programs"))
         copy_database(var / "db.sqlite3", folder / "var" / "db.sqlite3")
         del kept["runs"]  # they are in runs.json

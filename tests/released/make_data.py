@@ -19,7 +19,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from simulator.web.accounts.models import Token
 from tests.own_folder import example
-from tests.released import make_course, make_stress
+from tests.released import make_configs, make_course, make_stress, make_studies
 from tests.released import make_inputs as inputs
 from tests.released.asking import post, upload
 from tests.released.my_work import read_rows
@@ -47,12 +47,15 @@ def fill(recorded: dict[str, dict]) -> tuple[dict, dict[str, Client]]:
     visitor.get("/runs/")
     kept = _local_work(local) | _classroom(clients["teacher"], student)
     _add_workbench(local, kept)
+    kept["scenarios"] |= make_configs.import_scenarios(local)
+    kept["runs"] |= {name: _described(local, run) for name, run in make_configs.start_runs(local, kept["scenarios"]).items()}
     kept["runs"] |= {name: _described(local, post(local, "/api/runs/import/", document)) for name, document in recorded.items()}
     kept["runs_of_visitor"] = {"visitor": _described(visitor, post(visitor, "/api/runs/", {"document": inputs.PAXOS}))}
     submitted = _described(student, post(student, "/api/runs/import/", recorded["program-deterministic"]))
     kept["runs_of_student"] |= _student_runs(student) | {"submitted-program": submitted}
     kept |= make_course.fill(clients, submitted["id"]) | _unfinished(student)
     kept |= make_stress.fill(local, student, kept["scenarios"])
+    kept |= make_studies.fill(local)
     kept |= {"session": visitor.session.session_key, "accounts": accounts}
     return kept, clients
 

@@ -11,7 +11,7 @@ from django.test import Client
 
 from simulator.runs.runs import playback
 from simulator.web.course.site import MARKER, Site
-from tests.released import clipboard, make_browser
+from tests.released import clipboard, make_browser, make_editor
 from tests.released import make_inputs as inputs
 from tests.released.asking import download, upload
 from tests.released.exports import address_of
@@ -25,6 +25,7 @@ RUN_EXPORTS = {
     "replicated_store": "history.edn history.json verdicts.json",
     "program-deterministic": "history.edn messages.csv verdicts.json",
     "workbench": "messages.csv",
+    "pools": "requests.csv",
 }
 EXPERIMENT_EXPORTS = "results.csv results.parquet replications.csv replications.parquet records.json notebook.py"
 
@@ -53,6 +54,7 @@ def write(folder: Path, kept: dict, clients: dict[str, Client]) -> None:
         files[f"exports/{name}"] = download(clients[owner], address)
     documents = {
         **make_browser.make_documents(),
+        **make_editor.make_documents(),
         "my_work": {owner: [row.lead.title for row in read_rows(clients[owner])] for owner in (LOCAL, VISITOR, "student")},
         "runs": kept["runs"],
         "responses": _responses(kept, clients),

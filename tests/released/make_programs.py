@@ -27,7 +27,7 @@ def write(folder: Path, scratch: Path) -> None:
     user_programs.run(["distviz", "maelstrom", "new", "kit"], folder, scratch)
     for name in ("python_api", "python_extensions", "python_fix"):
         (expected / f"{name}.json").write_text(json.dumps(user_programs.python_api(folder, scratch, name)), encoding="utf-8")
-    codes, outputs = user_programs.commands(folder, scratch)
+    codes, outputs = user_programs.commands(folder, scratch, (PROGRAMS / "commands.sh").read_text(encoding="utf-8"))
     (expected / "commands.txt").write_text(codes, encoding="utf-8")
     for name, text in outputs.items():
         (expected / "commands" / name).write_text(text, encoding="utf-8")

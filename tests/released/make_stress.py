@@ -8,9 +8,10 @@ from django.test import Client
 
 from distviz.celery import app
 from simulator.runs.models import Experiment
+from tests.released import make_configs
 from tests.released import make_inputs as inputs
 from tests.released.asking import download, post, upload
-from tests.released.stress_files import KINDS, PROXY_FILES, SEARCH, STRESS_TEST, Kind, list_addresses, request_patch
+from tests.released.stress_files import KINDS, PROXY_FILES, SEARCH, STRESS_TEST, Kind, list_addresses, list_offers, request_patch
 
 FORM = {"pool": {"servers": 4, "rate_per_s": 20, "service_ms": 50, "proxy": "nginx"}}
 CHOICES = {"tests": ["none", "crash", "hang", "errors"], "seeds": 2}
@@ -25,6 +26,7 @@ def fill(local: Client, student: Client, scenarios: dict[str, str]) -> dict:
         "nginx": {"scenario": scenarios["nginx"]} | CHOICES,
         "haproxy": {"scenario": haproxy} | CHOICES,
         "diagram": {"scenario": scenarios["workbench"], "seeds": 2},
+        **{name: {"scenario": scenarios[name]} | choices for name, choices in make_configs.CHOICES.items()},
     }
     tested = {name: post(local, "/api/stress-tests/", body)["id"] for name, body in requests.items()}
     searched = {name: post(local, "/api/fixes/", {"stress_test": id})["id"] for name, id in tested.items()}
@@ -44,7 +46,7 @@ def write(folder: Path, kept: dict, local: Client) -> None:
     for name, address in list_addresses(kept, STRESS_TEST).items():
         files[f"stress/{name}.results.csv"] = download(local, f"{address}results.csv")
     for name, address in list_addresses(kept, SEARCH).items():
-        for key in (fix["key"] for fix in json.loads(files[f"{name}.fix.json"])["fixes"]):
+        for key in (fix["key"] for fix in list_offers(json.loads(files[f"{name}.fix.json"]))):
             files[f"fixes/{name}.{key}.scenario.json"] = download(local, f"{address}scenario/?key={key}")
             if name in PROXY_FILES:
                 response = request_patch(local, address, key, folder / "inputs" / PROXY_FILES[name])

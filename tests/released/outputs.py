@@ -10,12 +10,6 @@ FIELD_LINE = re.compile(r"^(\S+): (.*)$", re.MULTILINE)
 BUILT_IN_TEXT = re.compile(r"document\.(title|text|summary|watch_for|beats|concepts|compare)\b")
 """In a command's output, `document` is a built-in scenario, whose texts may be reworded."""
 
-CORRECTED_IMPORT = re.compile(r"config\.parts\.1\.guessed|config\.parts\..*\.time\.(law|samples)|calibration\.diagram")
-"""The entry service of imported traces now has a guessed speed, and samples keep the mean. Both change the diagram's fingerprint."""
-
-AFTER_A_SEARCH = "stress-patched.json"
-"""The stress test of a file that the script has just patched. Its numbers depend on the fix."""
-
 OPTIONS_OF_A_FIX = re.compile(r"fixes\.config\.")
 """Each strategy has its own options, and some options are omitted at their default."""
 
@@ -48,24 +42,15 @@ def output_differences(name: str, before: str, now: str, same_engine: bool) -> l
         return ["it is empty"]
     if '"distviz-fix/1"' in before:
         return search_differences(json.loads(before), json.loads(now))
-    if same_engine and name != AFTER_A_SEARCH:
+    if same_engine:
         old, new = json.loads(before), json.loads(now)
-        drop_new_assumptions(old, new)
         is_ranked = isinstance(old, dict) and (old.get("report") or {}).get("kind") in ("run", "comparison", "experiment")
         found = report_differences(old, new) if is_ranked else differences(old, new)
-    elif re.search(r'"(digest|engine_version|events|distviz-stress/1)"', before):
+    elif re.search(r'"(digest|engine_version|events|distviz-stress/1|distviz-edit/1)"', before):
         found = lost_fields(json.loads(before), json.loads(now))
     else:
         found = differences(*(json.loads(text, parse_int=lambda _: 0, parse_float=lambda _: 0) for text in (before, now)))
-    return [
-        path for path in found if not (BUILT_IN_TEXT.match(path) or (name == "import-traces.json" and CORRECTED_IMPORT.fullmatch(path)))
-    ]
-
-
-def drop_new_assumptions(before, now) -> None:
-    """The report on a proxy's file may name further defaults at its end."""
-    if isinstance(before, dict) and before.get("proxy_config") and now.get("proxy_config"):
-        del now["proxy_config"]["directives"][len(before["proxy_config"]["directives"]) :]
+    return [path for path in found if not BUILT_IN_TEXT.match(path)]
 
 
 def search_differences(before: dict, now: dict) -> list[str]:

@@ -14,7 +14,7 @@ from uuid import UUID
 
 HERE = Path(__file__).resolve().parent
 SHARED = HERE.parents[2] / "shared" / "released"
-RELEASES = ["dea996b", "fccde2f", "6212eb7e", "5c6fa7dc", "94263520"]
+RELEASES = ["dea996b", "fccde2f", "6212eb7e", "5c6fa7dc", "94263520", "cbe23456"]
 """Oldest first. Each has a small copy in a folder of this name, and may have a large archive in SHARED."""
 
 LAST = RELEASES[-1]
@@ -83,6 +83,10 @@ class Release:
 
     def rows(self, query: str, *values) -> list[dict]:
         return rows(self.database, query, *values)
+
+    def has_migration(self, number: str) -> bool:
+        """Whether the release had this migration of `runs`, such as "0018"."""
+        return bool(self.rows("SELECT 1 FROM django_migrations WHERE app = 'runs' AND name LIKE ?", f"{number}%"))
 
     def owners(self) -> list[str]:
         accounts = [name for name, account in self.kept.get("accounts", {}).items() if "token" in account]

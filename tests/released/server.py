@@ -29,8 +29,10 @@ from tests.released.release import LOCAL, VISITOR, Release
 SETTINGS = {
     "DISTVIZ_TASK_S": 100_000,  # a slow machine must not change a result
     "DISTVIZ_THROTTLES": {},
-    "PASSWORD_HASHERS": getattr(product_settings, "PASSWORD_HASHERS", global_settings.PASSWORD_HASHERS),  # not the quick one of the tests
 }
+PASSWORD_HASHERS = getattr(product_settings, "PASSWORD_HASHERS", global_settings.PASSWORD_HASHERS)
+"""Those of the product, not the quick one of the tests."""
+
 SINGLE_USER = {"DISTVIZ_SINGLE_USER": True, "ALLOWED_HOSTS": ["127.0.0.1"]}
 
 

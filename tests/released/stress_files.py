@@ -12,8 +12,17 @@ from simulator.runs.scheduling import task_queue
 from tests.released.asking import answer
 from tests.released.server import Server, extensions
 
-PROXY_FILES = {"nginx": "nginx.conf", "haproxy": "haproxy.cfg"}
+PROXY_FILES = {
+    "nginx": "nginx.conf",
+    "nginx-errors": "nginx.conf",
+    "haproxy": "haproxy.cfg",
+    "pools": "pools/nginx.conf",
+    "rollout": "rollout/shop.yaml",
+}
 """The file in `inputs` of each setup that was imported from one."""
+
+POOLS_AND_ROLLOUT = ("pools", "rollout")
+"""The setups with several pools, and with a Kubernetes Deployment."""
 
 
 class Kind(NamedTuple):
@@ -34,6 +43,11 @@ KINDS = (STRESS_TEST, SEARCH)
 def list_addresses(kept: dict, kind: Kind) -> dict[str, str]:
     """The REST address of each finished one, by the name of its setup."""
     return {name: f"/api/{kind.collection}/{id}/" for name, id in kept[kind.listed].items()}
+
+
+def list_offers(search: dict) -> list[dict]:
+    """The fixes of a search's result, and its alternative."""
+    return search["fixes"] + ([search["alternative"]] if search.get("alternative") else [])
 
 
 def request_patch(client: Client, address: str, key: str, file: Path) -> HttpResponse:

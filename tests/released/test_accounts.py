@@ -4,26 +4,32 @@ import pytest
 from django.contrib.auth.hashers import identify_hasher
 from django.contrib.sessions.backends.db import SessionStore
 
-from tests.released.conftest import WITH_ONE_ARCHIVE, copies
-from tests.released.server import browser
+from tests.released.conftest import EVERY_COPY, copies
+from tests.released.server import PASSWORD_HASHERS, browser
 
-pytestmark = [pytest.mark.slow, copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)]
+pytestmark = pytest.mark.slow
+
+SINCE = "fccde2f"
 
 
-def test_the_algorithm_of_every_stored_password_is_supported(server):
-    stored = server.release.rows("SELECT password FROM auth_user")
+@copies(since=SINCE, proof=EVERY_COPY)
+def test_the_algorithm_of_every_stored_password_is_supported(release, settings):
+    settings.PASSWORD_HASHERS = PASSWORD_HASHERS
+    stored = release.rows("SELECT password FROM auth_user")
     assert len(stored) == 3 and all(identify_hasher(row["password"]) for row in stored)
 
 
-@pytest.mark.proof
+@copies(since=SINCE, quick=[], proof=[SINCE])
 @pytest.mark.parametrize("name", ["teacher", "student", "admin"])
-def test_an_account_signs_in_with_its_password(server, name):
+def test_an_account_signs_in_with_its_password(server, settings, name):
+    settings.PASSWORD_HASHERS = PASSWORD_HASHERS
     client, password = browser(), server.release.kept["accounts"][name]["password"]
     assert client.post("/accounts/login/", {"username": name, "password": password}).status_code == 302
     assert client.get("/accounts/").context["user"].get_username() == name
     assert (client.get("/admin/").status_code == 200) == (name == "admin")
 
 
+@copies(since=SINCE)
 def test_signed_in_sessions_stay_valid(server):
     sessions = {
         row["session_key"]: SessionStore().decode(row["session_data"]).get("_auth_user_id")
@@ -38,6 +44,7 @@ def test_signed_in_sessions_stay_valid(server):
         assert page.status_code == 200 and str(page.context["user"].pk) == user
 
 
+@copies(since=SINCE)
 def test_a_token_keeps_its_account_and_scope(server):
     kept, document = server.release.kept, {"format": "distviz-scenario/1", "system": "paxos", "duration_s": 1}
     teacher, student = (browser(authorization=f"Bearer {kept['accounts'][name]['token']}") for name in ("teacher", "student"))
@@ -49,6 +56,7 @@ def test_a_token_keeps_its_account_and_scope(server):
     assert [response.status_code for response in written] == [403, 201]
 
 
+@copies(since=SINCE)
 def test_runs_keep_their_visibility(server):
     stranger, runs = browser(), server.release.finished_runs(server.release.author)
     examples = {run["visibility"]: id for id, run in runs.items()}

@@ -8,10 +8,11 @@ from simulator.runs.models import Run
 from tests.released.asking import post
 from tests.released.browser_modules import evaluate
 from tests.released.compare import differences
-from tests.released.conftest import copies
+from tests.released.conftest import FULLEST, copies
 
-pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc")]
+pytestmark = pytest.mark.slow
 
+SINCE = "5c6fa7dc"
 LOAD = {
     "local-storage": "for (const [key, text] of Object.entries(given)) localStorage.setItem(key, text);",
     "work": "await work_transfer.importWork(new File([JSON.stringify(given)], 'work.json'));",
@@ -22,7 +23,7 @@ return new Promise(code_link.followLinks);
 """
 
 
-@pytest.mark.proof
+@copies(since=SINCE, quick=[], proof=[SINCE, FULLEST])
 def test_run_links_open_with_their_digests(server):
     for name, link in server.release.document("browser/links").items():
         made = post(server.client(), "/open/runs/", {"link": link["fragment"].removeprefix("#run=")})
@@ -30,12 +31,14 @@ def test_run_links_open_with_their_digests(server):
         assert ([server.finished(id)["digest"] for id in ids] == link["digests"]) == server.same_engine, name
 
 
+@copies(since=SINCE)
 def test_code_link_opens_with_its_program(release):
     link = release.document("browser/code-link")
     assert evaluate(["programs/code_link"], FOLLOW, url=link["url"]) == {"program": link["program"]}
 
 
 @pytest.mark.parametrize("source", LOAD)
+@copies(since=SINCE)
 def test_stored_and_exported_work_is_read_whole(release, source):
     before = release.document("browser/work")
     now = evaluate(["site/work_transfer"], f"{LOAD[source]} return work_transfer.storedWork();", release.document(f"browser/{source}"))

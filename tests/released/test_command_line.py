@@ -14,9 +14,6 @@ from tests.released.release import LAST
 
 pytestmark = pytest.mark.slow
 
-REMOVED = {"-v", "--verbosity"}
-"""Only stress and fix still have them. They had no effect, and the changelog has an upgrade step."""
-
 
 @copies(since=LAST, large=False)
 def test_released_commands_and_options_still_exist(release):
@@ -24,8 +21,8 @@ def test_released_commands_and_options_still_exist(release):
     listed = listed_commands(texts.pop("distviz"))
     before = {command_of(text): text for text in texts.values()}
     assert "run" in listed and listed <= before.keys() and listed <= listed_commands(help_text("distviz"))
-    lost = {command: set(lost_arguments(text, help_text(command))) - REMOVED for command, text in before.items()}
-    assert lost == {command: set() for command in before}
+    lost = {command: lost_arguments(text, help_text(command)) for command, text in before.items()}
+    assert lost == {command: [] for command in before}
 
 
 @copies(since=LAST, large=False)

@@ -1,5 +1,6 @@
 """A release's database upgrades without loss: every row survives, and every object is readable over REST and has a page."""
 
+import json
 import re
 import zlib
 from hashlib import sha256
@@ -14,8 +15,8 @@ from simulator.runs.models import Run
 from simulator.stage.run_reports import TIMELINE
 from tests.released.asking import PAGES, answer, download, operations, pages
 from tests.released.compare import differences
-from tests.released.conftest import copies
-from tests.released.release import TABLES, rows
+from tests.released.conftest import EVERY_COPY, FULLEST, copies
+from tests.released.release import LAST, TABLES, rows
 from tests.released.stress_files import KINDS
 
 pytestmark = pytest.mark.slow
@@ -31,7 +32,7 @@ HUNT_LEASES = ("attempts", "turn_until", "seed_s")
 SIMULATED_AGAIN = ("requests.", "messages.", "shiviz.", "chrome-trace.", "why/", "file.html")
 """Operations that simulate a run again instead of reading what is stored."""
 
-WITH_LOGS = ["multi_paxos", "replicated_log", "two_phase_commit", "protocol-branch"]
+WITH_LOGS = ["raft", "multi_paxos", "replicated_log", "two_phase_commit", "protocol-branch"]
 """Runs of a small copy whose nodes keep a log, which version 2 of a segment stores as edits."""
 
 
@@ -44,6 +45,7 @@ def objects(release, owner: str) -> dict[str, list[str]]:
         "questions": release.experiments(owner, questions=True),
         "repeats": list(release.kept.get("repeats", {}).values()) if owner == release.author else [],
         **{kind.collection: list(release.kept.get(kind.listed, {}).values()) if owner == release.author else [] for kind in KINDS},
+        "studies": list(release.kept.get("studies", {}).values()) if owner == release.author else [],
         "classes": [str(UUID(row["id"])) for row in release.rows_of(owner, "runs_courseclass")],
         "systems": ["load_balancer", "paxos"] if owner == release.author else [],
     }
@@ -64,7 +66,7 @@ def one_of_each(release, owner: str) -> dict[str, list[str]]:
     return found | ({"runs": cheapest_runs(release), "systems": ["paxos"]} if owner == release.author else {"runs": []})
 
 
-def lasting_columns(table: str, row: dict, reloaded: set[int]) -> dict:
+def lasting_columns(release, table: str, row: dict, reloaded: set[int]) -> dict:
     """Built-in scenarios and challenges are replaced by the current ones, but their keys are part of links.
 
     `reloaded` are the scenarios of extensions. `prepare` deletes them, and with them the reference from a run; the next request adds them.
@@ -73,14 +75,14 @@ def lasting_columns(table: str, row: dict, reloaded: set[int]) -> dict:
         return {}
     if row.get("builtin"):
         return {"key": row["key"]}
-    if table == "runs_hunt":
+    if table == "runs_hunt" and not release.has_migration("0019"):
         row = {column: value for column, value in row.items() if column not in HUNT_LEASES}
-    if table == "runs_workitem":  # rows of My work that only shared a title come apart: see test_my_work.py
+    if table == "runs_workitem" and not release.has_migration("0018"):  # rows that only shared a title come apart: see test_my_work.py
         row = {column: value for column, value in row.items() if column not in ("row", "category")}
     return {column: value for column, value in row.items() if not (column == "scenario_id" and value in reloaded)}
 
 
-@copies()
+@copies(proof=EVERY_COPY)
 def test_every_stored_row_survives_the_upgrade(release, upgraded):
     names = [row["name"] for row in release.rows("SELECT name FROM sqlite_master WHERE type = 'table'")]
     tables = [name for name in names if name not in (*REBUILT, *CHUNKS)]
@@ -91,12 +93,12 @@ def test_every_stored_row_survives_the_upgrade(release, upgraded):
     for table in tables:
         key = release.rows("SELECT name FROM pragma_table_info(?) WHERE pk", table)[0]["name"]
         before, now = ({row[key]: row for row in rows(database, f"SELECT * FROM {table}")} for database in (release.database, upgraded))
-        expected = {id: lasting_columns(table, row, reloaded) for id, row in before.items()}
+        expected = {id: lasting_columns(release, table, row, reloaded) for id, row in before.items()}
         changed = [(id, column) for id, row in expected.items() for column in row if now.get(id, {}).get(column, ...) != row[column]]
         assert changed == [], table
 
 
-@copies(quick=[])
+@copies(quick=[], proof=["dea996b", FULLEST])
 def test_every_object_is_listed_for_its_owner(server):
     """Lanes are reached through their comparison."""
     for owner in server.release.owners():
@@ -109,8 +111,7 @@ def test_every_object_is_listed_for_its_owner(server):
                 listed, offset = listed | {row.get("id") or row["key"] for row in page}, offset + 100
 
 
-@pytest.mark.quick_rows("dea996b", "6212eb7e")
-@copies()
+@copies(quick=["dea996b", "6212eb7e"], proof=EVERY_COPY)
 def test_every_run_keeps_its_digest(server):
     assert {name: server.finished(run["id"])["digest"] for name, run in server.release.runs.items()} == {
         name: run["digest"] for name, run in server.release.runs.items()
@@ -155,7 +156,7 @@ def check_segments(server, owner: str, id: str, run: dict) -> None:
         assert zlib.decompress(download(client, f"{listed[number]['url']}?v=2")) == zlib.decompress(stored[number]), (id, number)
 
 
-@copies(quick=["dea996b"])
+@copies(quick=["dea996b"], proof=EVERY_COPY)
 def test_segments_are_served_as_they_were_stored(server):
     """Checks the first and last segment of every run. For a branch, the first is its parent's and the last is its own."""
     for owner in server.release.owners():
@@ -163,11 +164,9 @@ def test_segments_are_served_as_they_were_stored(server):
             check_segments(server, owner, id, run)
 
 
-@pytest.mark.proof
-@copies(since="fccde2f", quick=["fccde2f"], large=False)
-@pytest.mark.parametrize("names", [pytest.param(["raft"], id="raft"), pytest.param(WITH_LOGS, id="others", marks=pytest.mark.proof)])
-def test_segments_are_converted_to_version_1_as_the_release_did(server, names):
-    for run in (server.release.runs[name] for name in names):
+@copies(since="fccde2f", large=False, quick=[], proof=["fccde2f"])
+def test_segments_are_converted_to_version_1_as_the_release_did(server):
+    for run in (server.release.runs[name] for name in WITH_LOGS):
         listed = server.client().get(f"/api/runs/{run['id']}/segments/").json()
         served = b"".join(zlib.decompress(download(server.client(), segment["url"])) for segment in listed)
         assert sha256(served).hexdigest() == server.release.document("segments")[run["id"]], run
@@ -188,21 +187,23 @@ def check_operations(server, known: dict[str, dict], wanted=lambda address: True
     assert len(statuses) > 30
 
 
-@pytest.mark.proof
-@copies(since="fccde2f", quick=["fccde2f"], large=False)
+@copies(since="fccde2f", large=False, quick=[], proof=["fccde2f", LAST])
 def test_get_endpoints_respond_for_one_object_of_each_kind(server):
     """The next test and test_exports.py cover the slow operations."""
     known = {owner: one_of_each(server.release, owner) for owner in server.release.owners()}
     check_operations(server, known, lambda address: address != "/api/scenarios/" and not any(name in address for name in SIMULATED_AGAIN))
 
 
-@copies(quick=[])
+@copies(quick=[], proof=[])
 def test_get_endpoints_respond_for_every_object(server):
     """Only two runs are simulated again, and a stored run is exported in test_documents.py."""
     cheap = cheapest_runs(server.release)
     as_html = [cheap[0], *list(server.release.owned(server.release.author, "comparisons"))[:1]]
+    with_a_fix = [id for name, id in server.release.kept.get("fixes", {}).items() if server.release.document(f"{name}.fix")["fixes"]]
 
     def wanted(address: str) -> bool:
+        if "/scenario/?key=settings" in address:
+            return any(id in address for id in with_a_fix)
         if "file.html" in address:
             return any(id in address for id in as_html)
         costly = any(name in address for name in (*SIMULATED_AGAIN, "series.", "history.json", "document.json"))
@@ -212,18 +213,39 @@ def test_get_endpoints_respond_for_every_object(server):
 
 
 def addresses_of(known: dict[str, list[str]]) -> list[str]:
-    return [PAGES[collection].format(id) for collection, ids in known.items() for id in ids]
+    return [PAGES[collection].format(id) for collection, ids in known.items() if collection in PAGES for id in ids]
 
 
-@pytest.mark.proof
-@copies(since="fccde2f", quick=["fccde2f"], large=False)
-def test_detail_page_loads_for_each_object_kind(server):
+def one_of_each_system(release, owner: str) -> dict[str, list[str]]:
+    """One run and one scenario of each system, and one object of every other kind."""
+    known = objects(release, owner)
+    found = {collection: ids[:1] for collection, ids in known.items()}
+    for collection in ("runs", "scenarios"):
+        stored = release.owned(owner, collection)
+        found[collection] = list({json.loads(stored[id]["document"])["system"]: id for id in known[collection]}.values())
+    return found
+
+
+@copies(quick=[], proof=EVERY_COPY)
+def test_every_object_opens_over_rest(server):
+    """Stress tests and searches for a fix are compared with the release's responses in their own files."""
     for owner in server.release.owners():
-        for address in addresses_of(one_of_each(server.release, owner)):
+        known = objects(server.release, owner)
+        for collection in (*TABLES, "questions", "repeats"):
+            for id in known[collection]:
+                assert answer(server.client(owner), f"/api/{collection}/{id}/") == "200 application/json", (collection, id)
+
+
+@copies(quick=[], proof=EVERY_COPY)
+def test_detail_page_loads_for_each_object_kind(server):
+    """For the last release, every page. The page of a system shows no stored data."""
+    choose = objects if server.release.name == FULLEST else one_of_each_system
+    for owner in server.release.owners():
+        for address in addresses_of(choose(server.release, owner) | {"systems": []}):
             assert answer(server.client(owner), address) == "200 text/html", address
 
 
-@copies(quick=[])
+@copies(quick=[], proof=[])
 def test_all_pages_and_their_links_load(server):
     for owner in server.release.owners():
         answers = pages(

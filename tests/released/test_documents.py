@@ -5,6 +5,7 @@ import re
 from importlib import import_module
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 
 from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
@@ -14,7 +15,7 @@ from simulator.scenarios.document import parse
 from simulator.stage import codec
 from tests.released.asking import post, upload
 from tests.released.compare import differences
-from tests.released.conftest import WITH_ONE_ARCHIVE, copies
+from tests.released.conftest import EVERY_COPY, FULLEST, copies
 from tests.released.verdicts import report_differences
 
 pytestmark = pytest.mark.slow
@@ -36,13 +37,13 @@ def test_export_of_run_with_recording_is_unchanged(server):
     check_export(server, "recording")
 
 
-@copies(quick=[])
+@copies(quick=[], proof=["dea996b", "fccde2f", FULLEST])
 def test_every_run_export_is_unchanged(server):
     for name in server.release.runs:
         check_export(server, name)
 
 
-@copies()
+@copies(proof=EVERY_COPY)
 def test_the_scenario_of_every_exported_run_is_read_unchanged(release):
     """Only the targets of actions may change: the former names of nodes, such as `data_node` in GFS, are translated."""
     for name, document in release.documents("run").items():
@@ -79,13 +80,13 @@ def test_imported_run_with_recording_keeps_digest_or_reports_both(unshared):
     check_import(unshared, "recording")
 
 
-@copies(quick=[])
+@copies(quick=[], proof=["dea996b", "6212eb7e", FULLEST])
 def test_every_imported_run_keeps_digest_or_reports_both(unshared):
     for name in unshared.release.runs:
         check_import(unshared, name)
 
 
-@copies(quick=WITH_ONE_ARCHIVE)
+@copies(proof=EVERY_COPY)
 def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
     for name in server.release.documents("scenario"):
         before = scenario_of(server.release, name)
@@ -117,7 +118,27 @@ def test_released_uploads_yield_same_requests_and_components(server):
     assert (read["rows"], read["refused_total"]) == (stored["rows"], stored["refused_total"])
 
 
-@copies(quick=WITH_ONE_ARCHIVE)
+@copies(since="cbe23456")
+def test_released_configurations_yield_same_pools_routes_and_deployment(server):
+    def read(name: str) -> SimpleUploadedFile:
+        file = server.release.folder / "inputs" / name
+        return SimpleUploadedFile(file.name, file.read_bytes())
+
+    def list_names(scenario: dict) -> list[dict]:
+        return [pool["proxy"]["names"] for pool in (scenario, *scenario["pools"]["others"])]
+
+    client = server.client("student")
+    pools, rollout = (scenario_of(server.release, name)["document"] for name in ("pools", "rollout"))
+    files = {"file": read("pools/access.log"), "proxy_config": read("pools/nginx.conf")}
+    key = post(client, "/api/recordings/", files | {"workers": 2}, form=True)["scenario"]
+    assert sorted(len(names["routes"]) for names in list_names(pools)) == [1, 2]
+    assert differences(list_names(pools), list_names(client.get(f"/api/scenarios/{key}/").json()["document"]), verbatim=True) == []
+
+    imported = post(client, "/api/recordings/proxy-config/", {"file": read("rollout/shop.yaml")}, form=True)["document"]
+    assert differences(rollout["config"]["deployment"], imported["config"]["deployment"], verbatim=True) == []
+
+
+@copies(proof=EVERY_COPY)
 def test_every_experiment_gives_the_same_results(server):
     if not any(server.release.folder.glob("*.experiment.json")):
         pytest.skip("this archive has no exported experiment")

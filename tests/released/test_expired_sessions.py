@@ -39,7 +39,7 @@ def assert_owns(client: Client, work: list[tuple[str, str]]) -> None:
         assert client.get(PAGES[collection].format(key)).status_code == 200, (collection, key)
 
 
-@copies(quick=[])
+@copies(quick=[], proof=["dea996b", "6212eb7e"])
 def test_single_user_owns_data_without_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = True
     client = Client(headers={"host": "127.0.0.1"})
@@ -51,7 +51,7 @@ def test_single_user_owns_data_without_cookie(server, settings, work):
 
 
 @pytest.mark.quick_rows("6212eb7e-deleted")
-@copies(quick=["6212eb7e"])
+@copies(quick=["6212eb7e"], proof=["dea996b"])
 def test_shared_installation_requires_original_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = False
     work.pop(LOCAL, None)  # it has no cookie

@@ -12,7 +12,7 @@ import pytest
 
 from tests.released.asking import download, upload
 from tests.released.compare import csv_columns, differences, table_differences
-from tests.released.conftest import WITH_ONE_ARCHIVE, copies
+from tests.released.conftest import FULLEST, copies
 from tests.released.exports import address_of
 from tests.web.parquet import columns_of
 
@@ -55,8 +55,7 @@ def export_differences(name: str, before: bytes, now: bytes, values: bool) -> li
     return [] if before == now else ["entries"]
 
 
-@pytest.mark.proof
-@copies(since="fccde2f", quick=["fccde2f"])
+@copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])
 def test_every_export_has_the_columns_and_rows_of_the_release(server):
     """Notebooks, verdicts and results are tested below, runs of extensions in test_extensions.py. An HTML file needs no server."""
     release, found = server.release, {}
@@ -85,7 +84,7 @@ def test_released_notebooks_load_their_experiments(server):
             assert len(loaded[variable]) == len(csv_columns((exports / f"{name}.{table}.csv").read_bytes())["cell"]) > 0
 
 
-@copies(since="fccde2f", quick=WITH_ONE_ARCHIVE)
+@copies(since="fccde2f")
 def test_an_uploaded_history_gets_the_same_verdicts(server):
     now = upload(server.client(), "/api/judge/", "history.edn", (server.release.folder / "inputs" / "history.edn").read_bytes())
     assert differences(server.release.document("exports/history.verdicts"), now) == []

@@ -2,12 +2,10 @@
 
 from pathlib import Path
 
-import pytest
-
 from simulator.runs.models import Run
 from tests.released.asking import answer, post
 from tests.released.compare import differences
-from tests.released.conftest import copies
+from tests.released.conftest import FULLEST, copies
 from tests.released.release import LAST
 from tests.released.server import extensions
 
@@ -29,29 +27,23 @@ def check_stored_run(server, name: str) -> None:
 
 
 def runs_of_extensions(release) -> list[str]:
-    """Their names. The first is that of a protocol whose file has the same name."""
     stored = release.finished_runs("student", extensions=True)
     names = [name for name, run in release.kept["runs_of_student"].items() if run["id"] in stored]
     assert len(names) == 4
     return names
 
 
-@pytest.mark.proof
-@copies(since="fccde2f", quick=["fccde2f"])
-@pytest.mark.parametrize(
-    "chosen", [pytest.param(slice(1), id="protocol"), pytest.param(slice(1, None), id="others", marks=pytest.mark.proof)]
-)
-def test_stored_runs_of_extensions_open_and_are_reproduced(server, tmp_path, chosen):
-    names = runs_of_extensions(server.release)[chosen]
-    files = [file for file in files_of(server.release) if len(names) > 1 or file.stem in names]  # loading a strategy is slow
+@copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])
+def test_stored_runs_of_extensions_open_and_are_reproduced(server, tmp_path):
+    files = files_of(server.release)
     with extensions(files, tmp_path / "systems"):
-        for name in names:
+        for name in runs_of_extensions(server.release):
             check_stored_run(server, name)
         for key in (file.stem.replace("_", "-") for file in files if file.suffix == ".json" or file.stem == "token_ring"):
             assert answer(server.client("student"), f"/api/scenarios/{key}/") == "200 application/json"
 
 
-@copies(since=LAST, quick=[], large=False)
+@copies(since=LAST, large=False, quick=[], proof=[LAST])
 def test_documented_extensions_load_and_protocol_runs(server, tmp_path):
     with extensions(files_of(server.release), tmp_path / "systems"):
         scenario = {"format": "distviz-scenario/1", "system": "token_ring", "duration_s": 0.51}

@@ -2,15 +2,14 @@
 
 from unittest.mock import patch
 
-import pytest
-
 from distviz.celery import app
 from simulator.engine import ENGINE_VERSION
-from simulator.runs.models import Run
+from simulator.runs.models import Experiment, Run
 from simulator.runs.reconcile import reconcile
 from simulator.runs.scheduling import task_queue
 from tests.released.asking import download, post
-from tests.released.conftest import copies
+from tests.released.conftest import FULLEST, copies
+from tests.released.release import RELEASES
 
 
 def ends_of(server, id: str) -> list[bytes]:
@@ -25,14 +24,13 @@ def last_action(journal: list[dict]) -> dict:
     return {"at_ns": action.pop("at_ns"), "action": action}
 
 
-@pytest.mark.proof
-@copies(quick=["fccde2f"])
+@copies(quick=[], proof=["dea996b", "fccde2f", FULLEST])
 def test_recreating_branch_leaves_parent_unchanged(server):
     """With the same engine, the branch has the same digest and shares the stored prefix. With another, it reports the older engine
     version.
     """
     Run.objects.update(trace_key=None)  # simulate it, instead of sharing the trace of the stored branch
-    for name in (name for name in ("branch", "protocol-branch", "workbench-branch") if name in server.release.runs):
+    for name in (name for name in ("branch", "protocol-branch", "workbench-branch", "scale-branch") if name in server.release.runs):
         branch = server.finished(server.release.runs[name]["id"])
         parent, segments = server.finished(branch["parent"]), ends_of(server, branch["parent"])
         made = server.finished(post(server.client(), f"/api/runs/{parent['id']}/branch/", last_action(branch["journal"]))["id"])
@@ -43,7 +41,7 @@ def test_recreating_branch_leaves_parent_unchanged(server):
             assert made["older"]["engine_version"] == server.release.engine
 
 
-@copies(since="fccde2f", quick=[])
+@copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])
 def test_comparison_branch_is_recreated(server):
     Run.objects.update(trace_key=None)
     ids = server.release.kept["comparisons"]
@@ -54,7 +52,7 @@ def test_comparison_branch_is_recreated(server):
     assert not server.same_engine or [lane.digest for lane in lanes] == [row["digest"] for row in stored]
 
 
-@copies(quick=[])
+@copies(quick=[], proof=["dea996b", FULLEST])
 def test_a_cell_of_every_stored_experiment_becomes_a_run(server):
     for id in server.release.experiments(server.release.author):
         server.finished(post(server.client(), f"/api/experiments/{id}/cells/0/run/", {})["run"]["id"])
@@ -67,17 +65,18 @@ def check_completed(server, id: str) -> None:
     assert list(run.segments.order_by("number").values_list("number", flat=True)) == list(range(run.segment_count))
 
 
-@pytest.mark.proof
-@copies(large=False)
+@copies(large=False, quick=[], proof=RELEASES[:-1])
 def test_the_reconciler_completes_queued_and_half_done_runs(server):
+    """Other tests complete the work of the last release."""
     with patch.object(task_queue, "waiting", return_value=0):  # the queue in Redis was lost
         assert reconcile() == len(server.release.unfinished) + len(server.release.unfinished_experiments) > 0
     for id in server.release.unfinished:
         check_completed(server, id)
+    for id in server.release.unfinished_experiments:
+        assert Experiment.objects.get(pk=id).state == "done"
 
 
-@pytest.mark.proof
-@copies(since="fccde2f")
+@copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])
 def test_task_queued_by_release_completes_partial_run(server):
     """Redis holds a task name and a run id."""
     id = next(iter(server.release.unfinished))

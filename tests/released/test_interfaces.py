@@ -46,8 +46,6 @@ def test_breaking_api_changes_are_found(openapi):
 def list_documented_names(manual: Path) -> set[tuple[str, str]]:
     """(module, name) from the table of names to import, and from the imports and `distviz.NAME` in the pages for users."""
     table = (manual / "reference" / "compatibility.md").read_text(encoding="utf-8").partition("## Names to import")[2]
-    # In 0.5.0, two modules share a row although each has only one of its names.
-    table = table.replace("`distviz.asgi`, `distviz.celery` | `application`,", "`distviz.asgi` | `application` |\n| `distviz.celery` |")
     rows = re.findall(r"^\| (`.*`) \| (`.*`) \|$", table, re.MULTILINE)
     text = "\n".join(page.read_text(encoding="utf-8") for page in manual.rglob("*.md") if page.parent.name != "internals")
     rows += re.findall(r"^from ((?:simulator|distviz)[\w.]*) import ([\w, ]+)$", text, re.MULTILINE)

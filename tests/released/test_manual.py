@@ -6,9 +6,6 @@ from pathlib import Path
 from tests.released.conftest import copies
 from tests.released.release import HERE, LAST
 
-ALWAYS_ON = {"DISTVIZ_PRIVATE_TRACES"}
-"""Their safe value is now the only behaviour."""
-
 
 def read_settings(manual: Path) -> set[str]:
     return set(re.findall(r"`([A-Z][A-Z_0-9]{3,})\b", (manual / "reference" / "settings.md").read_text(encoding="utf-8")))
@@ -17,4 +14,4 @@ def read_settings(manual: Path) -> set[str]:
 @copies(since=LAST, large=False)
 def test_released_settings_are_still_documented(release):
     before = read_settings(release.folder / "manual")
-    assert "DISTVIZ_LESSONS" in before and before - read_settings(HERE.parents[1] / "docs") <= ALWAYS_ON
+    assert "DISTVIZ_LESSONS" in before and before - read_settings(HERE.parents[1] / "docs") == set()

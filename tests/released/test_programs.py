@@ -1,7 +1,9 @@
-"""Programs that users wrote for the last release, in Python, in the shell and as a node, run unchanged with the recorded output."""
+"""Programs that users wrote for the last release, in Python, in the shell and as a node, run unchanged with the recorded output.
+
+Those of the large archive use every function and command. Where it is present, most of the small copy's run only in the soak.
+"""
 
 import json
-import re
 import shutil
 
 import pytest
@@ -9,31 +11,55 @@ import pytest
 from simulator.engine import ENGINE_VERSION
 from tests.released import user_programs
 from tests.released.compare import differences
-from tests.released.conftest import copies
+from tests.released.conftest import FULLEST, LAST_ARCHIVE, copies
 from tests.released.outputs import output_differences, stable_differences
 from tests.released.release import LAST, SHARED
 from tests.released.server import SETTINGS, tasks_at_once
 
 pytestmark = pytest.mark.slow
 
-RESULTS_OF_A_SEARCH = ("stable.fix.0", "stable.fix.4", "stable.fixed", "engine.patch")
-"""Whether a fix passes every test, how many fixes there are, and the patch's text. A better search changes them under the same engine."""
+ON_THE_ARCHIVE = pytest.mark.parametrize("release", [SHARED / f"{LAST}.tar.xz"], ids=[LAST_ARCHIVE], indirect=True)
 
 NO_WAITING = "sleep() { exit 1; }\n"
 """Tasks finish at once, so a script that waits would do so forever."""
 
 
+def read_program(release, name: str) -> str:
+    return (release.folder / "programs" / name).read_text(encoding="utf-8")
+
+
 def check_python_program(release, scratch, name: str) -> None:
     before, now = release.document(f"programs/expected/{name}"), user_programs.python_api(release.folder, scratch, name)
-    found = stable_differences(before["stable"], now["stable"])
+    assert stable_differences(before["stable"], now["stable"]) == []
     if release.engine == ENGINE_VERSION:
-        found += differences(before["engine"], now["engine"], "engine", verbatim=True)
-    assert [path for path in found if path not in RESULTS_OF_A_SEARCH] == []
+        assert differences(before["engine"], now["engine"], "engine", verbatim=True) == []
 
 
-def without_verdicts_of_a_search(codes: str) -> str:
+def read_exit_codes(text: str) -> dict[str, str]:
     """Whether a fix passes every test is up to the current search. A usage error or a patch that does not apply still shows."""
-    return re.sub(r"^(fix|fix-log|stress-patched)\.json [01]$", r"\1.json 0 or 1", codes, flags=re.MULTILINE)
+    codes = dict(line.split() for line in text.splitlines())
+    return codes | ({"fix.json": "0 or 1"} if codes.get("fix.json") in ("0", "1") else {})
+
+
+def check_commands(release, scratch, script: str) -> None:
+    """`script` is commands.sh, or a part of it."""
+    printed, outputs = user_programs.commands(release.folder, scratch, script)
+    codes, expected = read_exit_codes(printed), read_exit_codes(read_program(release, "expected/commands.txt"))
+    assert codes == {name: expected[name] for name in codes} and len(codes) > 10
+
+    recorded = [file.name for file in (release.folder / "programs" / "expected" / "commands").iterdir() if file.name in codes]
+    assert sorted(recorded) == sorted(outputs)
+    same_engine = release.engine == ENGINE_VERSION
+    found = {
+        name: output_differences(name, read_program(release, f"expected/commands/{name}"), now, same_engine)
+        for name, now in outputs.items()
+    }
+    assert {name: paths[:5] for name, paths in found.items() if paths} == {}
+
+
+def read_rest_output(text: str) -> dict:
+    """Each line is a name and a JSON value."""
+    return {name: json.loads(value) for name, _, value in (line.partition(" ") for line in text.splitlines())}
 
 
 @copies(since=LAST)
@@ -41,43 +67,40 @@ def test_python_program_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_api")
 
 
-@copies(since=LAST, quick=[], large=False)
+@copies(since=LAST, large=False, quick=[], proof=[FULLEST])
 def test_python_program_with_extensions_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_extensions")
 
 
-@copies(since=LAST, quick=[], large=False)
+@copies(since=LAST, large=False, quick=[], proof=[FULLEST])
 def test_python_program_that_searches_for_a_fix_gets_the_documented_fields(release, tmp_path):
     check_python_program(release, tmp_path, "python_fix")
 
 
+@copies(since=LAST, large=False, quick=[], proof=[FULLEST])
+def test_shell_script_and_node_get_the_recorded_exit_codes_and_output(release, tmp_path):
+    check_commands(release, tmp_path, read_program(release, "commands.sh"))
+
+
+@pytest.mark.proof
+@pytest.mark.skipif(not shutil.which("patch"), reason="patch is not installed")
+@pytest.mark.parametrize("part", [pytest.param(slice(4), id="studies"), pytest.param(slice(4, None), id="others")])
+@ON_THE_ARCHIVE
+def test_every_command_gets_the_recorded_exit_code_and_output(release, tmp_path, part):
+    """Each paragraph of the script needs only the first one, so two processes can share the work."""
+    setup, *paragraphs = read_program(release, "commands.sh").split("\n\n")
+    check_commands(release, tmp_path, "\n".join([setup, *paragraphs[part]]))
+
+
 @pytest.mark.proof
 @pytest.mark.skipif(not (shutil.which("curl") and shutil.which("jq")), reason="curl or jq is not installed")
-@pytest.mark.parametrize("release", [SHARED / "94263520.tar.xz"], ids=["shared-94263520"], indirect=True)
+@ON_THE_ARCHIVE
 def test_rest_script_gets_the_recorded_output(release, live_server, settings, tmp_path):
     settings.DISTVIZ_OPEN, settings.DISTVIZ_TASK_S = True, SETTINGS["DISTVIZ_TASK_S"]
-    script = (release.folder / "programs" / "rest.sh").read_text(encoding="utf-8")
+    script = NO_WAITING + read_program(release, "rest.sh")
     with tasks_at_once():
-        now = user_programs.run(["sh", "-c", NO_WAITING + script, "rest.sh", live_server.url], release.folder, tmp_path)
-    before = (release.folder / "programs" / "expected" / "rest.txt").read_text(encoding="utf-8")
-    assert stable_differences(read_rest_output(before), read_rest_output(now)) == []
-
-
-def read_rest_output(text: str) -> list:
-    """The CSV file may gain columns, and the search further fixes. Whether a fix passes every test is left out."""
-    stress, stress_format, columns, watched, search, verdict, *others = text.splitlines()
-    return [json.loads(stress), stress_format, columns.split(","), watched, json.loads(search), json.loads(verdict)[:2], *others]
-
-
-@copies(since=LAST, quick=[])
-def test_shell_script_and_node_get_the_recorded_exit_codes_and_output(release, tmp_path):
-    expected = release.folder / "programs" / "expected"
-    before = {file.name: file.read_text(encoding="utf-8") for file in (expected / "commands").iterdir()}
-    codes, now = user_programs.commands(release.folder, tmp_path)
-    assert without_verdicts_of_a_search(codes) == without_verdicts_of_a_search((expected / "commands.txt").read_text(encoding="utf-8"))
-    assert before.keys() == now.keys() and len(before) > 10
-    found = {name: output_differences(name, text, now[name], release.engine == ENGINE_VERSION) for name, text in before.items()}
-    assert {name: paths[:5] for name, paths in found.items() if paths} == {}
+        now = user_programs.run(["sh", "-c", script, "rest.sh", live_server.url], release.folder, tmp_path)
+    assert stable_differences(read_rest_output(read_program(release, "expected/rest.txt")), read_rest_output(now)) == []
 
 
 @pytest.mark.parametrize(

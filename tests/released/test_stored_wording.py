@@ -13,7 +13,7 @@ from django.utils import translation
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.stage.reworded import reworded_sentences
-from tests.released.conftest import WITH_ONE_ARCHIVE, copies
+from tests.released.conftest import EVERY_COPY, FULLEST, copies
 from tests.released.release import HERE
 from tests.test_texts import SAME_IN_CHINESE
 from tests.tools.messages import CATALOGUES
@@ -42,7 +42,7 @@ def own_texts(release) -> str:
     return "".join(file.read_text(encoding="utf-8") for file in (release.folder / "extensions").glob("*.py"))
 
 
-@copies(quick=[*WITH_ONE_ARCHIVE, "shared-dea996b"])
+@copies(proof=EVERY_COPY)
 def test_stored_results_are_translated(release):
     cells = [cell for table, columns in COLUMNS.items() for row in release.rows(f"SELECT {columns} FROM {table}") for cell in row.values()]
     stored = {text for cell in cells if isinstance(cell, str) and cell.startswith(("{", "[")) for text in templates(json.loads(cell))}
@@ -54,7 +54,7 @@ def test_stored_results_are_translated(release):
         assert sorted(text for text in map(translation.gettext, stored) if dialect_in(text)) == []
 
 
-@copies(since="fccde2f", quick=[])
+@copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])
 def test_stage_translates_all_stored_trace_messages(release):
     browser = {entry.msgid: entry.msgstr for entry in polib.pofile(str(CATALOGUES / "djangojs.po"))}
     rows = release.rows(

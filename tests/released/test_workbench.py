@@ -17,8 +17,7 @@ def exported(server, id: str) -> dict:
     return server.client().get(f"/api/runs/{id}/document.json").json()
 
 
-@pytest.mark.proof
-@copies(since="6212eb7e")
+@copies(since="6212eb7e", quick=[], proof=["6212eb7e"])
 def test_positions_are_kept_and_can_be_changed(server):
     kept, run = server.release.kept, server.release.runs["workbench"]
     assert server.client().get(f"/api/scenarios/{kept['scenarios']['workbench']}/").json()["document"]["positions"] == kept["positions"]
@@ -36,7 +35,7 @@ def test_questions_keep_their_state(server):
         assert server.client().get(f"/api/questions/{id}/").json()["state"] == stored[id]["state"], name
 
 
-@copies(since="6212eb7e", quick=[])
+@copies(since="6212eb7e", quick=[], proof=["6212eb7e"])
 def test_recommendation_of_a_stored_question_can_be_applied(server):
     before = server.release.document("exports/question-size")
     run = server.finished(post(server.client(), f"/api/questions/{before['id']}/apply/", {})["run"]["id"])

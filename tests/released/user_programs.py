@@ -36,7 +36,7 @@ def python_api(folder: Path, scratch: Path, name: str = "python_api") -> dict:
     return json.loads(run(["python3", f"programs/{name}.py"], folder, scratch))
 
 
-def commands(folder: Path, scratch: Path) -> tuple[str, dict[str, str]]:
-    """The exit codes that commands.sh prints, and the output of each command by file name."""
-    codes = run(["sh", "programs/commands.sh", str(scratch / "output")], folder, scratch)
+def commands(folder: Path, scratch: Path, script: str) -> tuple[str, dict[str, str]]:
+    """The exit codes that `script`, the text of commands.sh, prints, and the output of each command by file name."""
+    codes = run(["sh", "-c", script, "commands.sh", str(scratch / "output")], folder, scratch)
     return codes, {file.name: file.read_text(encoding="utf-8") for file in sorted((scratch / "output").iterdir())}

@@ -29,5 +29,8 @@ record program-files.json maelstrom test -w unique-ids --bin programs/file_node.
 record starter.json maelstrom test -w echo --bin kit/starter.py --node-count 1 --time-limit 1 --deterministic --seed 2 --no-store --json
 record stress.json stress calm --tests none,errors --seeds 2 --jobs 1 --json
 record fix.json fix --proxy-config inputs/nginx.conf --tests none,errors --lock servers --seeds 2 --jobs 1 --json
+record stress-manifests.json stress inputs/rollout/shop.yaml --tests deploy --rate 15 --service-time 50 --workers 2 --seeds 2 --jobs 1 --json
+record edit-pools.json stress --proxy-config inputs/pools-edited/nginx.conf --base inputs/pools/nginx.conf \
+    --recording inputs/pools/access.log --workers 2 --tests none --seeds 2 --jobs 1 --json
 record invalid-option.txt simulate calm --set arrivals.rate_per_s=-1
 record missing-file.txt judge inputs/no-such-file.edn
