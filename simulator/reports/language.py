@@ -74,5 +74,12 @@ def catalogue(language: str, domain: str = "django") -> NullTranslations:
     return translation(domain, CATALOGUES, [f"{code}_{script.title()}" if script else code], fallback=True)
 
 
+@cache
+def add_catalogues(domain: str) -> None:
+    """Let the main catalogue of each language fall back on that of `domain`. Only once: a second time would make a cycle."""
+    for language in set(LANGUAGES) - {ENGLISH}:
+        catalogue(language).add_fallback(catalogue(language, domain))
+
+
 def _translator() -> Translation | NullTranslations:
     return _followed[0] if _followed else catalogue(_active.get())

@@ -4,8 +4,7 @@ computation.py is the loop, and routes.py answers /api/studies/ with it. The str
 are in page_routes.py. Nothing is stored: the id of a study (links.py) is enough to compute it again.
 """
 
-from simulator.reports.language import ENGLISH, LANGUAGES, catalogue
+from simulator.reports.language import add_catalogues
 
 # In the browser, the texts of studies come with this package. Elsewhere there is no such catalogue, and the main one has them.
-for _language in set(LANGUAGES) - {ENGLISH}:
-    catalogue(_language).add_fallback(catalogue(_language, "studies"))
+add_catalogues("studies")
