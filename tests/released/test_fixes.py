@@ -148,7 +148,7 @@ def test_every_fix_and_rejected_candidate_opens_on_the_stage(server):
             check_stage(server, name, row, test)
 
 
-@copies(since=SINCE, quick=[], proof=[LAST])
+@copies(since=SINCE, quick=[], proof=[SINCE, LAST])
 def test_an_unfinished_search_completes_with_a_verdict(server, tmp_path):
     before, now = server.release.document("fixes/unfinished.results"), complete(server, SEARCH, tmp_path)
     assert now["report"] and now["progress"] == 1

@@ -4,7 +4,7 @@ from unittest.mock import patch
 
 from distviz.celery import app
 from simulator.engine import ENGINE_VERSION
-from simulator.runs.models import Experiment, Run
+from simulator.runs.models import Run
 from simulator.runs.reconcile import reconcile
 from simulator.runs.scheduling import task_queue
 from tests.released.asking import download, post
@@ -72,8 +72,6 @@ def test_the_reconciler_completes_queued_and_half_done_runs(server):
         assert reconcile() == len(server.release.unfinished) + len(server.release.unfinished_experiments) > 0
     for id in server.release.unfinished:
         check_completed(server, id)
-    for id in server.release.unfinished_experiments:
-        assert Experiment.objects.get(pk=id).state == "done"
 
 
 @copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])

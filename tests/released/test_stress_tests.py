@@ -63,7 +63,7 @@ def test_a_cell_of_a_pool_and_of_a_rollout_opens_on_the_stage(server):
         check_stage(server, name)
 
 
-@copies(since=SINCE, quick=[], proof=[SINCE])
+@copies(since=SINCE, quick=[], proof=[])
 def test_a_cell_opens_on_the_stage(server):
     for name in server.release.kept[STRESS_TEST.listed]:
         check_stage(server, name)

@@ -5,6 +5,7 @@ from unittest.mock import patch
 import pytest
 
 from distviz.celery import app
+from simulator.runs.models import Experiment
 from tests.released.asking import post
 from tests.released.compare import differences
 from tests.released.conftest import copies
@@ -25,4 +26,4 @@ def test_the_request_of_a_study_is_still_accepted(server):
         with patch.object(app, "send_task"):
             started = post(server.client(), "/api/studies/", server.release.document(f"studies/{key}.request"))
         assert started["stored_as"] == server.release.document(f"studies/{key}.response")["stored_as"], key
-        server.client().delete(f"/api/{started['stored_as']}s/{started['id']}/")  # an owner may have only a few unfinished ones
+        Experiment.objects.filter(pk=started["id"]).delete()  # an owner may have only two unfinished ones
