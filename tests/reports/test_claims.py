@@ -19,7 +19,6 @@ from tests.reports.claims_text import NUMBER, FalseClaimError, claim, sentences
 from tests.reports.claims_trace import Trace
 from tests.reports.random_branches import random_journal
 from tests.reports.recorded_branch import Branch, record, record_lanes
-from tests.scenarios.test_library import SHORT
 from tests.scenarios.tiers import mark_rows
 
 pytestmark = pytest.mark.slow
@@ -39,12 +38,25 @@ QUICK = {
     "two_phase_commit": ("commit-three-phase-cut-in-two", 1),
 }
 """By system: a cheap scenario, and the seed of its run and its actions."""
-SCENARIOS = mark_rows(library.builtin(), proofs=[key for key, _seed in QUICK.values()])
 COMPARISONS = mark_rows(
     [key for key, document in library.builtin().items() if document.compare],
-    proofs=["one-slow-server", "retry-storm", "long-pause", *(key for key in SHORT if library.builtin()[key].system != "load_balancer")],
+    proofs=[
+        "commit-crash-some-told",
+        "commit-three-phase-cut-in-two",
+        "edge-qos-2-forgot",
+        "edge-roaming",
+        "log-high-watermark",
+        "long-pause",
+        "multi-paxos-duel",
+        "one-slow-server",
+        "paxos-duel",
+        "raft-figure-8",
+        "raft-lease-and-clock",
+        "store-eventual",
+        "store-failover",
+    ],
 )
-"""The load balancer's comparisons are the most expensive, because the checkers read every request of every lane."""
+"""The proofs are short ones, because the checkers read every request of every lane."""
 FREE_NUMBER = re.compile(rf"(?<![\w.,-]){NUMBER}(?![^“]*”)")
 """Not part of a name or of a quoted title."""
 
@@ -152,7 +164,8 @@ def test_omission_order_moment_and_totals_are_checked():
     assert "totals" in str(new_errors(report, trace, tables=quick("paxos")[0].tables))
 
 
-@pytest.mark.parametrize("key", SCENARIOS)
+@pytest.mark.soak
+@pytest.mark.parametrize("key", library.builtin())
 def test_report_after_random_actions_is_true(key):
     """test_every_scenario.py has seed 1."""
     branch = random_branch(key, 2)

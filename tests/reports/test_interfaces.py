@@ -13,28 +13,19 @@ from simulator.scenarios.library import builtin_files, builtin_scenario
 from simulator.stage.run_reports import TIMELINE
 from tests.reports.interfaces import assert_shown, check_piped_output, check_python_and_terminal, export_run, store_run
 from tests.reports.random_branches import random_journal
-from tests.scenarios.tiers import ONE_PER_SYSTEM
 from tests.terminal.screens import as_json, shown
 from tests.web.conftest import client_of, no_broker, visitor, who_of  # noqa: F401
 from tests.web.html_files import content_of
 
 pytestmark = pytest.mark.slow
 
-ROWS = [
-    pytest.param("commit-one-transaction", True),
-    pytest.param("commit-one-transaction", False, marks=pytest.mark.proof),
-    *(
-        pytest.param(key, acts, marks=pytest.mark.proof if acts and key in ONE_PER_SYSTEM else pytest.mark.soak)
-        for key in builtin_files()
-        if key != "commit-one-transaction"
-        for acts in (False, True)
-    ),
-]
 
-
-@pytest.mark.parametrize(("key", "acts"), ROWS)
+@pytest.mark.quick_rows("commit-one-transaction-True")
+@pytest.mark.soak_except("commit-one-transaction-True", "long-pause-True", "paxos-lost-disk-False")
+@pytest.mark.parametrize("acts", [False, True])
+@pytest.mark.parametrize("key", builtin_files())
 def test_every_interface_gives_the_same_report_of_a_run(visitor, tmp_path, key, acts):  # noqa: F811
-    """Each interface simulates the run itself. The proofs in test_every_scenario.py cover all scenarios, with a shared simulation."""
+    """Each interface simulates the run itself. The proofs in test_every_scenario.py cover all systems, with a shared simulation."""
     scenario = builtin_scenario(key)
     run = store_run(visitor, scenario.document(), random_journal(scenario, 58) if acts else ())
     report, file = export_run(visitor, run, tmp_path)
@@ -46,6 +37,7 @@ def test_every_interface_gives_the_same_report_of_a_run(visitor, tmp_path, key, 
 
 
 @pytest.mark.quick_rows("paxos-flexible")
+@pytest.mark.soak_except("paxos-flexible", "one-slow-server")
 @pytest.mark.parametrize("key", ["paxos-flexible", "one-slow-server", "store-cut-consistent", "commit-crash-all-voted-yes"])
 def test_every_interface_gives_the_same_report_of_a_comparison(visitor, key):  # noqa: F811
     scenario = builtin_scenario(key)

@@ -12,6 +12,7 @@ from simulator.reports.comparison import comparison_report
 from simulator.reports.lanes import Lanes
 from simulator.scenarios import library
 from simulator.scenarios.document import with_config
+from tests.proof import single_seeds
 from tests.reports.compared import balancer, run
 
 STRATEGIES = ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma")
@@ -43,7 +44,7 @@ def assert_agreement(lanes: Lanes) -> None:
         assert all(name in winners and of in [measured.column for measured in deciding] for name, of in starred), report.headline
 
 
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", single_seeds(8, soak=40))
 def test_the_winner_has_the_stars_and_the_best_value(seed):
     rng = Random(seed)
     document = distviz.load_scenario(balancer(rng.choice((20, 30, 42)))).document
