@@ -18,6 +18,7 @@ def test_one_seed_matches_the_real_proxy(name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("a5-nginx", "caddy-weights", "traefik-crash-backoff", "h-haproxy-observe")
 @pytest.mark.parametrize(
     "name",
     [

@@ -65,15 +65,15 @@ def find_highest_load(rounds: Sequence[Sequence[Run]], slo_ms: float) -> float:
 
 def evaluate(application: Application, load: str) -> Result:
     """`load` is a key of TRACED_LOADS."""
+    return Result(predict(application, load), predict(application, load, threads=application.threads, cores=application.cores))
+
+
+def predict(application: Application, load: str, **limits: object) -> Prediction:
+    """`limits` are as for `distviz.read_traces`."""
     with tempfile.TemporaryDirectory() as scratch:
         file = Path(scratch) / "traces.jsonl"
         file.write_bytes(lzma.decompress(store.traces_file(application.name, load).read_bytes()))
-        plain = distviz.read_traces(file, sampling_rate=1)
-        informed = distviz.read_traces(file, sampling_rate=1, threads=application.threads, cores=application.cores)
-    return Result(_predict(application, plain), _predict(application, informed))
-
-
-def _predict(application: Application, scenario: distviz.Scenario) -> Prediction:
+        scenario = distviz.read_traces(file, sampling_rate=1, **limits)
     objective = f"p99 <= {application.slo_ms} ms, at most 1 % errors"
     answer = distviz.ask(scenario, "capacity", objective=objective, jobs=1)
     by_load = zip(*store.load_rounds(application.name), strict=True)

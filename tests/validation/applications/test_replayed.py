@@ -7,7 +7,7 @@ import pytest
 
 from tests.validation.applications import report, store
 from tests.validation.applications.definitions import APPLICATIONS
-from tests.validation.applications.scoring import Prediction, evaluate, find_highest_load
+from tests.validation.applications.scoring import Prediction, evaluate, find_highest_load, predict
 from tests.validation.applications.store import Run
 
 RATINGS = ("good", "few", "rough", "poor")
@@ -33,6 +33,7 @@ def test_the_traces_say_nothing_about_the_machine(name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("wagtail-half")
 @pytest.mark.parametrize("load", store.TRACED_LOADS)
 @pytest.mark.parametrize("name", APPLICATIONS)
 def test_the_answer_is_safe_and_published(name, load):
@@ -44,3 +45,13 @@ def test_the_answer_is_safe_and_published(name, load):
     assert RATINGS.index(result.informed.calibration) <= RATINGS.index(result.plain.calibration)
     row = " | ".join(report.format_result("", application, result))
     assert row in report.cut_section(report.PAGE.read_text(encoding="utf-8")), "Run: python -m tests.validation.applications page"
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("name", [name for name in APPLICATIONS if name != "wagtail"])
+def test_the_published_range_from_light_traces_is_current_and_safe(name):
+    """One of an application's four predictions. The soak has the others."""
+    application = APPLICATIONS[name]
+    plain = predict(application, "light")
+    assert plain.contains(find_highest_load(store.load_rounds(name), application.slo_ms)) and not plain.confident, plain
+    assert f"| {plain.low:,.0f} to {plain.high:,.0f} |" in report.cut_section(report.PAGE.read_text(encoding="utf-8"))

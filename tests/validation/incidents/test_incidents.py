@@ -33,6 +33,7 @@ def test_the_published_count_is_that_of_the_rows() -> None:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except(*(BY_NAME.keys() - {"dingyu"}))  # it takes longer than all others together
 @pytest.mark.parametrize("name", BY_NAME)
 def test_the_published_outcome_is_current(name: str) -> None:
     incident = BY_NAME[name]
@@ -52,6 +53,7 @@ def test_the_published_counts_of_the_second_sample_are_those_of_its_rows() -> No
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("akb-295", "commonly-654", "gotenberg-103", "quay-6871")
 @pytest.mark.parametrize("incident", SECOND, ids=lambda incident: incident.name)
 def test_the_published_outcomes_of_the_second_sample_are_current(incident: Incident) -> None:
     if "no verdict" in find_cells(incident)[0]:

@@ -36,6 +36,7 @@ def test_the_default_patch_meets_the_criteria(name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("sample")
 @each_setup
 def test_the_search_still_gives_the_recorded_patch(name):
     setup = read_setup(name)

@@ -1,6 +1,6 @@
 """Simulates each case as a user would, from its configuration and its requests, and sets each route's failures against the real ones."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from statistics import median
 
 from simulator.scenarios import play
@@ -26,14 +26,14 @@ def count_failures(case: RoutedSetup, pairs: Sequence[str] = ()) -> dict[str, Fi
     return {path: compare(path) for path in TIMEOUTS_S}
 
 
-def format_row(case: RoutedSetup) -> str:
-    cells = (_format_cell(figure) for figure in count_failures(case).values())
+def format_row(case: RoutedSetup, failures: Mapping[str, Figure]) -> str:
+    cells = (_format_cell(figure) for figure in failures.values())
     return f"| {case.name} | {case.description} | {' | '.join(cells)} |"
 
 
 def format_rows() -> str:
     """The body of the table in docs/validation.md."""
-    return "\n".join(map(format_row, CASES.values()))
+    return "\n".join(format_row(case, count_failures(case)) for case in CASES.values())
 
 
 def _format_cell(figure: Figure) -> str:

@@ -63,16 +63,23 @@ def predict(imported: Json, system: System, case: Case, effort: Effort = FULL) -
 
 def capacity(imported: Json, system: System, effort: Effort = FULL) -> Capacity:
     """Raises the load in steps until it misses the SLO, then bisects. A result below the traced load is reported as that load."""
-    low, high, limited = 1.0, math.inf, {}
+    low, high, limit = 1.0, math.inf, Capacity(math.inf, None, None)
     while high / low > effort.load_precision and low < MAX_LOAD:
         load = LOAD_STEP * low if math.isinf(high) else math.sqrt(low * high)
-        found, summary = _steady(imported, system, replace(system.case(BASELINE), load=load), effort)
-        if found.verdict == MEETS:
-            low = load
+        if found := find_limit(imported, system, load, effort):
+            high, limit = load, found
         else:
-            high, limited = load, summary
+            low = load
     load = low if math.isinf(high) else math.sqrt(low * high)
-    return Capacity(load * system.rate_per_s, limited.get("bottleneck"), (limited.get("bottleneck_details") or {}).get("resource"))
+    return replace(limit, rate_per_s=load * system.rate_per_s)
+
+
+def find_limit(imported: Json, system: System, load: float, effort: Effort) -> Capacity | None:
+    """The bottleneck at this multiple of the traced load, or None if the SLO is met."""
+    found, summary = _steady(imported, system, replace(system.case(BASELINE), load=load), effort)
+    if found.verdict == MEETS:
+        return None
+    return Capacity(load * system.rate_per_s, summary.get("bottleneck"), (summary.get("bottleneck_details") or {}).get("resource"))
 
 
 def _is_qualified(summary: Json) -> bool:

@@ -71,8 +71,16 @@ def system_section(result: Result) -> str:
         f"### {system.name}\n\n{system.description}\n"
         f"It was traced at {system.rate_per_s:g} requests/s, and its SLO is p99 ≤ {system.slo_ms:,} ms. "
         f"The bottleneck is {limit}, as “{system.case(real.confirmed_by).title}” confirms.\n\n"
-        f"{format_table(CASE_COLUMNS, [_case_cells(comparison) for comparison in result.comparisons])}"
+        f"{format_table(CASE_COLUMNS, [format_case(comparison) for comparison in result.comparisons])}"
     )
+
+
+def format_case(comparison: Comparison) -> list[str]:
+    real, predicted = comparison.real, comparison.predicted
+    verdicts = " or ".join(dict.fromkeys(map(_verdict, real.runs))).replace(f" s or {RECOVERS} in ", " or ")
+    note = ", with a note" if comparison.is_too_optimistic and predicted.is_qualified else ""
+    verdict = verdicts if verdicts == _verdict(predicted.figures) else f"{verdicts} / {_verdict(predicted.figures)}{note}"
+    return [real.case.title, *(_figure(comparison, name) for name in FORMATS), bold_unless(comparison.matches("verdict"), verdict)]
 
 
 def _held_out(result: Result, folder: Path) -> str:
@@ -93,14 +101,6 @@ def _score_cells(name: str, score: Score) -> list[str]:
         f"{score.too_optimistic} of {score.verdicts}",
         bold_unless(not score.confident, str(score.confident)),
     ]
-
-
-def _case_cells(comparison: Comparison) -> list[str]:
-    real, predicted = comparison.real, comparison.predicted
-    verdicts = " or ".join(dict.fromkeys(map(_verdict, real.runs))).replace(f" s or {RECOVERS} in ", " or ")
-    note = ", with a note" if comparison.is_too_optimistic and predicted.is_qualified else ""
-    verdict = verdicts if verdicts == _verdict(predicted.figures) else f"{verdicts} / {_verdict(predicted.figures)}{note}"
-    return [real.case.title, *(_figure(comparison, name) for name in FORMATS), bold_unless(comparison.matches("verdict"), verdict)]
 
 
 def _figure(comparison: Comparison, name: str) -> str:

@@ -1,4 +1,7 @@
-"""Replays the stored measurements of real services: the page reports them, and the predictions do not get worse."""
+"""Replays the stored measurements of real services: the page reports them, and the predictions do not get worse.
+
+The proofs predict two cases and the highest load of each system, and the soak predicts all cases.
+"""
 
 import lzma
 import re
@@ -6,10 +9,10 @@ from functools import cache
 
 import pytest
 
-from tests.validation.services import report, store
+from tests.validation.services import prediction, report, store
 from tests.validation.services.figures import MEETS
 from tests.validation.services.rig.run import LATE_MS
-from tests.validation.services.scoring import Result, evaluate, highest_load_per_s, measured
+from tests.validation.services.scoring import TOLERANCE, Comparison, Result, evaluate, highest_load_per_s, is_the_bottleneck, measured
 from tests.validation.services.systems import SYSTEMS
 
 pytestmark = pytest.mark.slow
@@ -18,6 +21,14 @@ NAMES = [system.name for system in report.measured_systems()]
 PAGE = report.PAGE.read_text(encoding="utf-8").partition(report.HEADING)[2]
 REACHED_SHARE = 0.8
 """The target."""
+STEADY_CASES = {"shop": "load-2.0", "gallery": "workers-doubled", "travel": "hotels-killed", "helpdesk": "pool-doubled"}
+"""Each is another kind of change. That of the shop is the only verdict that is too optimistic, and must keep its note."""
+ADVICE = "Results have changed. Run: python -m tests.validation.services page"
+
+
+@cache
+def import_traces(name: str) -> dict:
+    return prediction.import_traces(SYSTEMS[name])
 
 
 @cache
@@ -86,26 +97,45 @@ def test_the_traces_say_nothing_about_the_machine(name):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("name", NAMES)
-def test_the_published_tables_are_current(name):
-    advice = "Results have changed. Run: python -m tests.validation.services page"
-    assert report.system_section(result(name)) in PAGE, advice
-    assert rows(report.score_table([result(name)]))[1][1:] == score_row(name)[1:], advice
+def test_the_published_rows_of_a_steady_case_and_a_retry_storm_are_current(name):
+    system = SYSTEMS[name]
+    for case in map(system.case, (STEADY_CASES.get(name, system.bottleneck.confirmed_by), "retry-3")):
+        comparison = Comparison(measured(system, case), prediction.predict(import_traces(name), system, case))
+        assert report.format_case(comparison) in case_rows(name), ADVICE
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize("name", NAMES)
+def test_the_real_bottleneck_is_reached_within_the_tolerance_of_the_real_highest_load(name):
+    system = SYSTEMS[name]
+    load = highest_load_per_s(system, [measured(system, case) for case in system.cases if not case.changes]) / system.rate_per_s
+    below = prediction.find_limit(import_traces(name), system, (1 - TOLERANCE) * load, prediction.QUICK)
+    above = prediction.find_limit(import_traces(name), system, (1 + TOLERANCE) * load, prediction.QUICK)
+    assert below is None
+    assert above and is_the_bottleneck(system, above)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", NAMES)
+def test_the_published_tables_are_current(name):
+    assert report.system_section(result(name)) in PAGE, ADVICE
+    assert rows(report.score_table([result(name)]))[1][1:] == score_row(name)[1:], ADVICE
+
+
+@pytest.mark.soak
 @pytest.mark.parametrize("name", NAMES)
 def test_the_highest_load_and_the_bottleneck_are_right_and_no_confident_verdict_is_too_optimistic(name):
     score = result(name).score
     assert (score.load_matches, score.bottleneck_matches, score.confident) == (True, True, 0), score
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_page_counts_all_systems():
     results = [result(name) for name in NAMES]
     assert report.section(results) == report.HEADING + PAGE
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_four_in_five_predictions_are_hits():
     scores = [result(name).score for name in NAMES]
     assert sum(score.hits for score in scores) >= REACHED_SHARE * sum(score.predictions for score in scores)
