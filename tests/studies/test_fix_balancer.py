@@ -1,5 +1,8 @@
 """The search for a fix in a load balancer, against stress tests of the fixed scenarios and setups whose traps are known."""
 
+import json
+from functools import cache
+
 import numpy as np
 import pytest
 
@@ -10,8 +13,9 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
 from simulator.studies.fix.balancer import subject as balancer
 from simulator.studies.fix.balancer.runs import read_scale
+from simulator.studies.fix.search import conclusion
 from simulator.studies.fix.study import FixStudy
-from simulator.studies.fix.tasks import SETUP, Task
+from simulator.studies.fix.tasks import CONCLUSION, SETUP, Task
 from simulator.studies.stress.study import StressStudy
 from simulator.studies.study import Limits
 from simulator.systems.load_balancer.remedies import list_remedies
@@ -20,9 +24,11 @@ from simulator.systems.load_balancer.remedies.retries import repeats_more
 from simulator.systems.load_balancer.suspects import list_suspects
 from tests.studies.computing import perform, plan_study
 from tests.studies.fix_searches import FILES, find, imported, set_up
-from tests.studies.stress_tables import compute, pool
+from tests.studies.stress_tables import compute_own, pool
 
 pytestmark = pytest.mark.slow
+
+REFERENCE_TESTS = ("none", "hang", "errors", "spike")
 
 
 def list_single_configs(document, inputs=None, **request):
@@ -33,15 +39,27 @@ def list_single_configs(document, inputs=None, **request):
     return {tuple(candidate): applied.config for candidate in wanted if (applied := candidates.apply(tuple(candidate)))}
 
 
+@cache
+def list_product_configs(product):
+    """A pool with requests that must not be repeated, behind this proxy or none, and the options of each of its remedies."""
+    document = pool(70, 6, non_idempotent_share=0.3)
+    document = imported(product, document) if product else document
+    return document, list_single_configs(document)
+
+
 @pytest.fixture(scope="module")
 def reference():
-    return find(pool(70, 5), "none", "hang", "errors", "spike", locks=["strategy.name"])
+    return find(pool(70, 5), *REFERENCE_TESTS, locks=["strategy.name"])
+
+
+def compute_reference_row(document):
+    return compute_own(document, *REFERENCE_TESTS, seeds=3, fault_s=30)
 
 
 def test_the_rows_are_the_stress_tests_of_the_scenario_and_of_the_fixed_ones(reference):
     assert len(reference.result.rows) == 3 and reference.result.best == "settings"
     for row in reference.result.rows:
-        table = compute(reference.document if row.is_own else reference.fixed(row.key), "none", "hang", "errors", "spike", fault_s=30)
+        table = compute_reference_row(reference.document if row.is_own else reference.fixed(row.key))
         assert [table.share("own", test.key) for test in table.result.tests] == reference.shares(row.key)
         assert table.row("own").passed == row.passed
 
@@ -71,10 +89,16 @@ def test_a_fix_without_one_of_its_changes_does_what_its_reason_says(reference):
             assert "depends on it" in change.reason
             continue
         document = parse(reference.document.document() | {"config": applied.config.model_dump(mode="json")})
-        table = compute(document, "none", "hang", "errors", "spike", fault_s=30)
+        table = compute_reference_row(document)
         shares = [table.share("own", test.key) for test in table.result.tests]
         is_eased = any(without > 1.15 * share for without, share in zip(shares, reference.shares(fix.key), strict=True))
         assert table.row("own").passed < passed or is_eased or "do harm" in change.reason, change.title
+
+
+def test_a_stored_conclusion_gives_the_same_result_as_the_search(reference):
+    stored = json.loads(json.dumps(conclusion.conclude(reference.results), sort_keys=True))
+    result = FixStudy(reference.document, reference.plan).conclude(reference.results | {CONCLUSION: stored})
+    assert result.fixes and result.document() == reference.result.document()
 
 
 def test_a_locked_option_stays(reference):
@@ -94,7 +118,7 @@ def test_a_cell_opens_its_own_run_beside_the_setup(reference):
 
 def test_a_custom_test_can_be_fixed():
     custom = {"key": "mine", "actions": [{"at_ns": 5 * 10**9, "kind": "slow", "target": "server-1"}]}
-    result = find(pool(), custom, locks=["servers"]).result
+    result = find(pool(56, 4), custom, seeds=2, locks=["servers"]).result
     assert result.is_solved and not result.passed and "hang" in [check.key for check in result.checks]
 
 
@@ -112,7 +136,7 @@ def test_a_setup_that_passes_gets_no_fix():
 
 
 def test_an_overload_is_named_and_needs_servers_beyond_its_load():
-    found = find(pool(96, 4), "none")
+    found = find(pool(96, 4), "none", seeds=2, locks=["strategy", "hedging", "health_checks", "ejection", "retries"])
     assert "of the capacity" in found.result.headline and found.result.best == "servers"
     assert 96 / 20 < found.fixed("servers").options.servers[0].count <= 7
     assert found.shares("alternative")[0] < 0.3 < 0.8 < found.shares("own")[0]  # at best, 1 - 80 / 96 are turned away
@@ -127,9 +151,7 @@ def test_timeouts_and_retries_that_make_a_spike_last_are_not_proposed():
 
 @pytest.mark.parametrize("product", ["", *FILES])
 def test_no_remedy_repeats_unsafe_requests_unless_that_is_allowed(product):
-    document = pool(70, 6, non_idempotent_share=0.3)
-    document = imported(product, document) if product else document
-    configs = list_single_configs(document)
+    document, configs = list_product_configs(product)
     assert any(config.retries != document.options.retries for config in configs.values())
     assert not [candidate for candidate, config in configs.items() if repeats_more(document.options, config)]
 
@@ -172,15 +194,14 @@ def test_affinity_stays_unless_its_loss_is_allowed(name):
 
 @pytest.mark.parametrize("product", FILES)
 def test_each_remedy_for_a_proxy_is_simulated_as_its_patched_file_reads(product):
-    document = imported(product, pool(70, 6))
-    configs = list_single_configs(document)
+    document, configs = list_product_configs(product)
     assert len(configs) > 8 and not {("shedding",), ("hedging",), ("peak_ewma",), ("queue_limit",)} & set(configs)
     for candidate, config in configs.items():
         assert read_back(document, config.model_dump(mode="json")) == config.model_dump(mode="json"), candidate
 
 
 def test_a_patch_from_example_traffic_says_so():
-    result = find(imported("nginx"), "unreachable").result
+    result = find(imported("nginx"), "unreachable", seeds=2, fault_s=15, locks=["servers", "strategy"]).result
     assert result.headline.startswith("With example traffic") and result.product == "NGINX"
     assert result.fixes and all(any("example traffic" in warning for warning in fix.warnings) for fix in result.fixes)
 

@@ -1,5 +1,8 @@
 """Each check with ordinary traffic rejects a change that did that harm on a real proxy, and lets a harmless one pass."""
 
+import json
+from functools import cache
+
 import pytest
 
 from simulator.scenarios.document import with_config
@@ -20,14 +23,26 @@ LEAST = {"strategy": {"name": "weighted_least_connections"}}
 LIMITED = {"servers": [{"count": 6, "slots": 2, "max_connections": 4}]}
 
 
+@cache
+def prepare(options_json):
+    document = with_config(imported("nginx", POOL), json.loads(options_json))
+    return document, *set_up(document, seeds=4, fault_s=30, objective={"below_ms": 2000, "failure_share": 0.01})
+
+
+@cache
+def measure(test, change_json, options_json):
+    document, plan, setup = prepare(options_json)
+    return perform(FixStudy(with_config(document, json.loads(change_json)), plan), Task("confirm", (), (test,)), setup)
+
+
 def judge(check, change, options=None):
     """The kind of harm that other options do to NGINX's defaults in a check. options: those of both sides."""
-    document = with_config(imported("nginx", POOL), options or {})
-    plan, setup = set_up(document, seeds=4, fault_s=30, objective={"below_ms": 2000, "failure_share": 0.01})
+    options_json = json.dumps(options or {})
+    _document, _plan, setup = prepare(options_json)
     test = [planned["key"] for planned in setup["tests"]].index(check)
     results = {SETUP: setup}
-    for candidate, scenario in (((), document), (("change",), with_config(document, change))):
-        results[Task("confirm", candidate, (test,))] = perform(FixStudy(scenario, plan), Task("confirm", (), (test,)), setup)
+    for candidate, changed in (((), {}), (("change",), change)):
+        results[Task("confirm", candidate, (test,))] = measure(test, json.dumps(changed), options_json)
     harm = find_harm(Evidence(results), "confirm", ("change",), test)
     return harm and harm.kind
 

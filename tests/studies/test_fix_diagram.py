@@ -23,6 +23,8 @@ from tests.quick import outcome
 from tests.studies.computing import compute_all, compute_stage, plan_study
 from tests.systems.architecture.diagrams import at_rate, clients, constant, link, service
 
+pytestmark = pytest.mark.slow
+
 
 class Prepared(NamedTuple):
     """A search after its setup, which has been through JSON."""
@@ -63,6 +65,7 @@ def prepare_builtin(name: str) -> Prepared:
     return prepare(builtin(name))
 
 
+@pytest.mark.soak_except("retry-storm-candidate0")
 @pytest.mark.parametrize(("name", "candidate"), [("retry-storm", ("retry_budget",)), ("stolen-passwords", ("rate_limit", "instances_3_2"))])
 def test_every_measurement_agrees_with_an_ordinary_run_of_the_watched_scenario(name, candidate):
     prepared = prepare_builtin(name)
@@ -77,6 +80,7 @@ CURVE = {"kind": "clients", "arrivals": {"law": "curve", "points": [[0, 5], [10,
 CRASH = {"at_ns": 5 * 10**9, "kind": "crash", "target": "shop-0"}
 
 
+@pytest.mark.soak_except("raw1-choices1", "raw2-choices2")
 @pytest.mark.parametrize(
     ("raw", "choices"),
     [
@@ -118,6 +122,7 @@ def test_unprocessed_messages_fail_a_test_in_which_every_request_succeeds():
     assert (before["harmed"], before["passes"], after["passes"]) == ([0, 0], False, True)
 
 
+@pytest.mark.soak_except("retries-retry_budget-deadline", "parts.checkout.instances-instances_1_2-load_shedding")
 @pytest.mark.parametrize(
     ("lock", "gone", "kept"),
     [

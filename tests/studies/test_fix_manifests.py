@@ -46,7 +46,7 @@ def test_the_checks_of_a_large_deployment_are_for_the_pods_that_are_simulated():
     assert large["broken_url"]["rate"] <= 2 * small["broken_url"]["rate"]
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_a_large_deployment_gets_a_fix():
     document, _setup = import_manifests(write_manifests(container=PROBE, replicas=30, rest=write_ingress("traefik")))
     (fix,) = find(document, "deploy", seeds=2, locks=["servers"]).result.fixes

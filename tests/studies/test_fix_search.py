@@ -15,6 +15,7 @@ from simulator.studies.fix.search.course import search
 from simulator.studies.fix.search.evidence import Evidence
 from simulator.studies.fix.search.harm import find_harm, require_any_harm
 from simulator.studies.fix.tasks import SETUP, Task, read_task
+from tests.proof import single_seeds
 
 TESTS = {"none": "first", "crash": "goal", "hang": "goal", "spike": "goal", "storm": "check"}
 SEEDS = {"screen": 1, "search": 2, "confirm": 10}
@@ -300,7 +301,7 @@ def test_remedies_that_do_not_go_together_are_skipped():
     assert run(system, [item("least"), item("retry")]).settings.candidate == ("least",)
 
 
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", single_seeds(4, soak=20))
 def test_on_any_system_the_search_ends_and_its_fixes_are_confirmed(seed):
     def system(remedies, phase):
         noise = random.Random(f"{seed}{sorted(remedies)}")
@@ -328,7 +329,7 @@ def test_fewer_tests_keep_a_fix_that_only_the_other_tests_lead_to():
     assert run(system, [item("least"), item("retry")], selected=["crash"]).settings.candidate == ("least", "retry")
 
 
-@pytest.mark.parametrize("seed", range(30))
+@pytest.mark.parametrize("seed", single_seeds(5, soak=30))
 def test_fewer_tests_never_lose_a_fix_that_the_whole_suite_finds(seed):
     draw = random.Random(seed)
     cures = {test: set(draw.sample("abcde", draw.randint(1, 2))) for test in ("crash", "hang", "spike")}

@@ -23,13 +23,6 @@ def summarise(result):
     return {"rows": [row.passed for row in result.rows], "fixes": {fix.key: fix.config for fix in result.fixes}}
 
 
-def test_a_conclusion_gives_the_same_result_as_the_search():
-    search = find(imported("nginx", pool(85, 6)), "hang", "errors", "spike", seeds=2)
-    stored = json.loads(json.dumps(conclusion.conclude(search.results), sort_keys=True))
-    result = FixStudy(search.document, search.plan).conclude(search.results | {CONCLUSION: stored})
-    assert result.fixes and result.document() == search.result.document()
-
-
 @pytest.mark.parametrize("name", ["nginx", "diagram"])
 def test_a_stored_search_opens_with_its_fixes_without_searching_again(name, monkeypatch):
     monkeypatch.delattr(conclusion, "search")

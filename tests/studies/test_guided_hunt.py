@@ -2,6 +2,7 @@
 
 import io
 import json
+from itertools import islice
 
 import pytest
 from django.core.management import call_command
@@ -138,6 +139,7 @@ def test_a_lost_promise_shrinks_to_a_few_actions_with_a_restart():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("record-append-lease_is_not_waited_out-80")
 @pytest.mark.parametrize(
     ("key", "bug", "seeds"), [("paxos-duel", "promise_is_not_persisted", 300), ("record-append", "lease_is_not_waited_out", 80)]
 )
@@ -156,9 +158,8 @@ def test_clients_that_reach_both_sides_of_a_partition_expose_stale_reads():
 @pytest.mark.proof
 def test_a_lease_lock_without_fencing_fails_under_a_long_pause_or_delay(lease_lock):
     document = hunted(with_config(lease_lock, {"faulty": "no_fencing"}))
-    tally = search(document, range(1, 301))
-    assert tally["violations"] >= 2
-    seeds = [found["seed"] for found in tally["earliest"]]
+    seeds = list(islice((seed for seed in range(1, 301) if search(document, [seed])["violations"]), 2))
+    assert len(seeds) == 2
     assert search(hunted(lease_lock), [*seeds, *range(301, 331)])["violations"] == 0
 
 

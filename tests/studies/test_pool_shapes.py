@@ -19,6 +19,8 @@ from tests.studies.fix_searches import FILES, find, imported, set_up
 from tests.studies.pool_shapes import ONE_SERVER, TCP, import_text, write_one_server
 from tests.studies.stress_tables import compute, plan_details, pool
 
+pytestmark = pytest.mark.slow
+
 
 def list_settings(document):
     """The keys on the menu that add no servers, the keys of the tests, and the templates of what is withheld."""
@@ -81,7 +83,6 @@ def test_the_only_server_is_down_for_a_tenth_of_a_deploy(fault_s, restarts, drai
     assert [start - at_ns for at_ns, start in zip(stops, starts, strict=True)] == [3 * S] * restarts
 
 
-@pytest.mark.slow
 def test_a_request_that_waits_for_a_restart_is_not_late():
     plain = write_one_server("caddy")
     waiting = plain.replace("192.0.2.1:80", "192.0.2.1:80 {\n\t\tlb_try_duration 5s\n\t}")
@@ -90,7 +91,6 @@ def test_a_request_that_waits_for_a_restart_is_not_late():
     assert after.share("own", "deploy") == 0 and after.share("own", "crash") > 0.4
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("product", ["caddy", "haproxy"])
 def test_the_fix_for_one_server_bridges_a_restart_and_adds_nothing_else(product):
     result = find(import_text(write_one_server(product), pool(10, [{"count": 1, "slots": 8}]))).result
@@ -99,21 +99,19 @@ def test_the_fix_for_one_server_bridges_a_restart_and_adds_nothing_else(product)
     assert result.rows[1].passed == result.rows[0].passed + 1
 
 
-@pytest.mark.slow
+@pytest.mark.soak_except("caddy")
 @pytest.mark.parametrize("product", ["caddy", "traefik", "envoy"])
 def test_waiting_that_may_pile_up_requests_at_a_busy_server_is_only_the_alternative(product):
     result = find(import_text(write_one_server(product))).result
     assert not result.fixes and [change.key for change in result.alternative.changes] == ["bridge_restart"]
 
 
-@pytest.mark.slow
 def test_nginx_has_nothing_that_bridges_a_restart():
     result = find(import_text(write_one_server("nginx"))).result
     assert not result.fixes and not result.alternative
     assert shapes.NO_WAITING in [sentence.template for sentence in result.withheld]
 
 
-@pytest.mark.slow
 def test_one_server_that_cannot_take_the_usual_load_still_gets_more():
     result = find(
         import_text(write_one_server("caddy"), pool(22, 1)), "none", fault_s=30, locks=["retries", "timeouts", "limits", "shedding"]
@@ -121,7 +119,6 @@ def test_one_server_that_cannot_take_the_usual_load_still_gets_more():
     assert result.best == "servers" and result.is_solved
 
 
-@pytest.mark.slow
 def test_retries_of_responses_are_not_multiplied_to_bridge_a_restart():
     assert "bridge_restart" in list_settings(import_text(write_one_server("haproxy")))[0]
     assert "bridge_restart" not in list_settings(import_text(write_one_server("haproxy") + "  retry-on conn-failure 500\n"))[0]
@@ -135,7 +132,6 @@ def test_a_tcp_pool_gets_a_warning_and_http_errors_only_on_request(product):
     assert [test["key"] for test in plan_details(document, tests=["errors"])["tests"]] == ["errors"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("product", TCP)
 def test_a_tcp_pool_gets_no_http_check_or_remedy(product):
     settings, tests, _withheld = list_settings(with_config(import_text(TCP[product]), {"health": {"path": "/ready"}}))
@@ -143,7 +139,6 @@ def test_a_tcp_pool_gets_no_http_check_or_remedy(product):
     assert "crash" in tests and tests.isdisjoint({"errors", *OF_HTTP})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("lines", ["balance first", "balance source", "option httpchk GET /primary\n  default-server check"])
 def test_connections_to_a_primary_are_not_moved(lines):
     assert {"least_connections", "retry_elsewhere"} <= list_settings(import_text(TCP["haproxy"]))[0]
@@ -151,7 +146,6 @@ def test_connections_to_a_primary_are_not_moved(lines):
     assert settings == {"connect_timeout"} and shapes.PRIMARY in withheld
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("product", "is_offered"), [("envoy", True), ("caddy", False)])
 def test_only_a_proxys_own_total_timeout_is_raised(product, is_offered):
     slow = pool(0.01, 1, service={"law": "deterministic", "mean_ms": 20_000}, **({} if is_offered else {"timeout_ms": 15_000}))
@@ -177,7 +171,6 @@ def test_a_local_server_becomes_unreachable_only_on_request(product):
     assert [test["key"] for test in plan_details(document, tests=["unreachable"])["tests"]] == ["unreachable"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("other", "has_scenario", "is_remote"), [("unix:/a", False, False), ("192.0.2.1", False, True), ("unix:/a", True, True)]
 )
@@ -220,7 +213,6 @@ def test_the_existing_checks_of_a_tcp_pool_may_become_more_frequent():
     assert "health_interval" in list_settings(import_text(haproxy(mode="tcp", server="check inter 30s")))[0]
 
 
-@pytest.mark.slow
 def test_a_search_without_a_fix_names_what_it_withheld():
     result = find(import_text(FILES["nginx"]), "errors", locks=["strategy", "retries"]).result
     assert not result.fixes and GUESSED_RATE in result.caveat

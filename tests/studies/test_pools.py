@@ -118,7 +118,8 @@ def test_a_cell_opens_a_run_of_its_own_pool(load):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("text", [RETRYING_NGINX, HAPROXY, CADDY, TRAEFIK], ids=lambda text: text.split()[0])
+@pytest.mark.soak_except("traefik")
+@pytest.mark.parametrize("text", [RETRYING_NGINX, HAPROXY, CADDY, TRAEFIK], ids=["nginx", "haproxy", "caddy", "traefik"])
 def test_one_patch_gives_every_pool_its_own_fix(load, tmp_path, text):
     request = {"tests": ["none", "unreachable"], "seeds": 4, "fault_s": 15, "locks": ["servers"], "options": {"health.path": "/up"}}
     request["traffic"] = {"rate_per_s": 10, "service_ms": 100, "workers": 4}

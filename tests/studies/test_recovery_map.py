@@ -28,6 +28,7 @@ def test_the_axes_surround_the_load_and_end_below_the_capacity():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("500")
 @pytest.mark.parametrize("load", [500, 800])
 def test_without_retries_the_backlog_drains_as_in_the_fluid_model(load):
     cells = row(single(700, options={"cores": 10}), load, [10, 20], slowdown=4, seeds=3)

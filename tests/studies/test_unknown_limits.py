@@ -9,7 +9,7 @@ from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.studies.experiment.axes import options
 from simulator.studies.experiment.verdict import findings
-from simulator.studies.question import guesses, plan
+from simulator.studies.question import guesses, plan, trials
 from simulator.studies.question import request as questions
 from simulator.studies.question.trials import situation
 from simulator.studies.question.verdict.doubts import agree
@@ -23,6 +23,12 @@ UNKNOWN_POOL = {"min_pool_size": 4}
 RETRIES = {"timeout_ms": 1000, "tries": 3}
 POOL = "the connection pool from orders to db"
 SAMPLED = {"write": {"law": "empirical", "mean_ms": 120, "samples": "60 120 180"}}
+
+
+@pytest.fixture(autouse=True)
+def _short_trials(monkeypatch):
+    """A few thousand requests tell these answers apart. test_questions.py has trials of the full length."""
+    monkeypatch.setattr(trials, "MAX_EVENTS", 80_000)
 
 
 def titles(found, kind: str) -> list[str]:
@@ -184,7 +190,8 @@ def test_the_capacity_of_a_pool_and_its_margins():
 
 
 @pytest.mark.proof
-def test_a_loose_slo_does_not_accept_a_full_pool():
+def test_a_loose_slo_does_not_accept_a_full_pool(monkeypatch):
+    monkeypatch.undo()  # only a trial of the full length tells 98 % from 99 % of the capacity
     raw = pooled(pool={"pool_size": 4, "pool_timeout_ms": None}) | {"objective": {"below_ms": 100_000}}
     assert 0.93 < answer(raw, "capacity")["result"]["value"] / (4 / 0.12) <= 0.985
 

@@ -12,6 +12,8 @@ from tests.importers.proxies.reading import SAMPLES
 from tests.studies import pool_files
 from tests.studies.edit.comparing import QUICK, SHOP, compare, find_cell, list_lines, make_version, read_base, run_comparison, write_log
 
+pytestmark = pytest.mark.slow
+
 PRODUCTS = {**SAMPLES, "pools": pool_files.NGINX, "caddy": pool_files.CADDY, "traefik": pool_files.TRAEFIK}
 AMPLE = {"workers": 50}
 
@@ -91,7 +93,6 @@ def test_disabling_the_faulty_server_does_not_pass_for_a_fix():
     assert find_cell(result, "errors").share.value == pytest.approx(1 / 4, abs=0.02)
 
 
-@pytest.mark.slow
 def test_disabling_every_server_fails_every_request():
     result = compare(SHOP, SHOP.replace(" max_fails=0", " down"))
     assert {cell.share.value for cell in result.rows[0].cells} == {1}

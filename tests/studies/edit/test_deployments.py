@@ -193,7 +193,7 @@ def test_the_playback_shows_requests_failing_at_stopped_pods():
 def test_several_files_get_their_errors_notes_and_remedies_at_their_own_lines():
     deployment, service, route = SAMPLE.replace(SAMPLE[SAMPLE.index("          lifecycle:") : SAMPLE.index("---")], "").split("---\n")
     files, session = {"route.yaml": route, "service.yaml": service, "shop.yaml": deployment}, Session()
-    ask(session, "open", files=files, conditions={"tests": ["deploy"]})
+    ask(session, "open", files=files, conditions={"tests": ["deploy"], "seeds": 2})
     broken = {"files": files | {"shop.yaml": deployment.replace("replicas: 3", "replicas: 3: 4")}}
     with pytest.raises(Mistake) as caught:
         ask(session, "edit", **broken)

@@ -17,6 +17,8 @@ from simulator.terminal.screen import Screen
 from tests.studies.edit.comparing import SHOP, compare
 from tests.studies.edit.sarif_files import read_results
 
+pytestmark = pytest.mark.slow
+
 SECRET = "s3cr3tT0ken"
 EDITED = SHOP.replace("10s;", f'100ms;\n        proxy_set_header Authorization "Bearer {SECRET}";')
 URIS = {"main.conf": "deploy/main.conf"}

@@ -13,6 +13,8 @@ from simulator.studies.edit.request import read_request
 from simulator.studies.edit.variants import Variant
 from tests.importers.proxies import go_samples, nginx_folder, patch_samples
 
+pytestmark = pytest.mark.slow
+
 PROXIES = Path(nginx_folder.__file__).parent
 SITE = "server {\n  gzip on;\n  location / {\n    proxy_pass http://shop;\n  }\n}\n"
 NGINX = {"etc/nginx.conf": nginx_folder.MAIN, "etc/conf.d/pool.conf": nginx_folder.UPSTREAM, "etc/sites-enabled/shop.example.com": SITE}
@@ -108,6 +110,7 @@ def test_a_line_that_can_matter_is_not_grey(line):
     assert list_grey({"nginx.conf": f"{nginx_folder.UPSTREAM}\n{SITE.replace('gzip on;', line)}"}) == {}
 
 
+@pytest.mark.soak_except(*patch_samples.SAMPLES)
 @pytest.mark.parametrize("name", SINGLE)
 def test_no_simulation_depends_on_a_grey_line(name):
     assert not depends_on(SINGLE[name], list_grey({"file": SINGLE[name]}).get("file", ()))

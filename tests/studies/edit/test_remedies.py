@@ -14,6 +14,8 @@ from simulator.studies.stress.suite import NO_FAULT
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.studies.edit.comparing import QUICK, SHOP, compare, find_cell, make_version
 
+pytestmark = pytest.mark.slow
+
 CONDITIONS = QUICK | {"traffic": {"rate_per_s": 20, "service_ms": 100, "workers": 4}}
 SERVERS = ("10.0.1.1", "10.0.1.2", "10.0.1.3")
 NGINX = SHOP.replace(" max_fails=0;", ";  # password Xy7hunter2")
@@ -26,6 +28,7 @@ POOLS = {
     "haproxy.cfg": HAPROXY + "frontend web\n  bind :80\n  use_backend api if { path_beg /api }\n  default_backend shop\n",
     "shop.cfg": BACKEND.format(name="shop", port=80) + BACKEND.format(name="api", port=81),
 }
+EDITED_POOLS = POOLS | {"shop.cfg": POOLS["shop.cfg"].replace("roundrobin", "random")}
 ENVOY = """static_resources:
   listeners:
   - filter_chains:
@@ -68,12 +71,18 @@ CASES = {
 }
 
 
-def open_editor(base, edited=None):
+def open_editor(base, edited=None, session=None, **conditions):
     """With the results, but no notes."""
-    session = Session()
-    list(session.answer("open", {"files": base, "conditions": CONDITIONS}))
+    session = session or Session()
+    list(session.answer("open", {"files": base, "conditions": CONDITIONS | conditions}))
     next(reply for reply in session.answer("edit", {"files": edited or base}) if reply and reply.get("result", {}).get("stage") == "done")
     return session
+
+
+@cache
+def get_shared_session():
+    """It keeps its cells and searches when another file is opened, so equal pools are simulated once."""
+    return Session()
 
 
 def ask(session, kind, **body):
@@ -91,10 +100,11 @@ def finish(work):
 @cache
 def find_note(case):
     files, test = CASES[case]
-    return ask(open_editor(files), "note", pool="pool-1", test=test)
+    return ask(open_editor(files, session=get_shared_session()), "note", pool="pool-1", test=test)
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except(*(CASES.keys() - {"nginx-dump", "haproxy-pools"}))
 @pytest.mark.parametrize("case", CASES)
 def test_a_remedy_improves_its_cell_and_makes_nothing_worse(case):
     (files, test), note = CASES[case], find_note(case)
@@ -147,10 +157,10 @@ def test_notes_follow_the_results_and_are_pending_until_they_are_searched(monkey
 @pytest.mark.proof
 def test_a_new_comment_repeats_no_run_and_moves_the_note(monkeypatch):
     files, test = CASES["nginx"]
-    session = open_editor(files)
+    session = open_editor(files, session=get_shared_session())
     before = ask(session, "note", pool="pool-1", test=test)
     monkeypatch.setattr(notes, "MAX_SEARCHED", 0)
-    session.beat = pytest.fail
+    monkeypatch.setattr(session, "beat", pytest.fail)
     list(session.answer("edit", {"files": {"shop.conf": "# mine\n" + NGINX}}))
     assert ask(session, "note", pool="pool-1", test=test)["line"] == before["line"] + 1
 
@@ -178,16 +188,22 @@ def test_a_text_that_does_not_do_what_the_search_found_is_withheld(monkeypatch):
 
     monkeypatch.setattr(notes, "write_options", write_wrongly)
     monkeypatch.setattr(fixing, "write_options", write_wrongly)
-    session = open_editor({"shop.conf": NGINX})
+    session = open_editor({"shop.conf": NGINX}, session=get_shared_session())
     note = ask(session, "note", pool="pool-1", test="unreachable")
     assert (note["remedy"], note["line"], ask(session, "fix")["files"]) == (None, 1, None)
 
 
+@pytest.fixture(scope="module")
+def searched_pools():
+    """A session that has searched for a fix in both pools, and its replies."""
+    session = open_editor(POOLS, EDITED_POOLS, tests=[NO_FAULT, "crash"])
+    return session, list(filter(None, session.answer("fix", {})))
+
+
 @pytest.mark.proof
-def test_the_fix_changes_every_pool_under_the_conditions_of_the_base():
-    edited = POOLS | {"shop.cfg": POOLS["shop.cfg"].replace("roundrobin", "random")}
-    *progress, last = filter(None, open_editor(POOLS, edited).answer("fix", {}))
-    result = compare(edited, edited | last["fix"]["files"], **CONDITIONS)
+def test_the_fix_changes_every_pool_under_the_conditions_of_the_base(searched_pools):
+    _session, (*progress, last) = searched_pools
+    result = compare(EDITED_POOLS, EDITED_POOLS | last["fix"]["files"], **CONDITIONS)
     assert {finding.pool for finding in result.findings if finding.change == "better"} == {"pool-1", "pool-2"}
     assert result.is_regression is False
     done = [reply["progress"]["done"] for reply in progress]
@@ -195,15 +211,16 @@ def test_the_fix_changes_every_pool_under_the_conditions_of_the_base():
 
 
 @pytest.mark.proof
-def test_a_pool_that_cannot_be_patched_is_not_reported_as_fixed(monkeypatch):
+def test_a_pool_that_cannot_be_patched_is_not_reported_as_fixed(searched_pools, monkeypatch):
     def refuse_second(current, pool, config):
         if pool == "pool-2":
             raise Mistake("file", "The cause.")
         return verifying.write_options(current, pool, config)
 
     monkeypatch.setattr(fixing, "write_options", refuse_second)
-    fix = ask(open_editor(POOLS), "fix")
-    assert fix["files"]["shop.cfg"].endswith(BACKEND.format(name="api", port=81))
+    session, _replies = searched_pools
+    fix = ask(session, "fix")
+    assert fix["files"]["shop.cfg"].endswith(BACKEND.format(name="api", port=81).replace("roundrobin", "random"))
     assert "one of 2" in fix["headline"] and fix["detail"].startswith("api: ") and "api: The cause." in fix["detail"]
 
 

@@ -14,6 +14,8 @@ from simulator.studies.fix.balancer import offers
 from simulator.studies.stress.balancer import cells
 from tests.studies.edit.comparing import QUICK, SHOP, compare, write_log
 
+pytestmark = pytest.mark.slow
+
 SMALL = QUICK | {"tests": ["none", "crash"]}
 HASTY = SHOP.replace("read_timeout 10s", "read_timeout 50ms")
 LOG = {"name": "access.csv", "content": b64encode(write_log()).decode()}
@@ -85,6 +87,7 @@ def test_requests_take_turns_once_the_base_is_open(counting):
     assert [message["id"] for message in drain(counting)] == [0, 0, 0, 1, 2, 1, 2, 1, 2]
 
 
+@pytest.mark.soak_except("log")
 @pytest.mark.parametrize("log", [None, LOG], ids=["example", "log"])
 def test_the_final_result_is_that_of_a_direct_comparison(log):
     scheduler = Scheduler()
@@ -200,7 +203,6 @@ def test_a_bug_is_logged_without_the_users_text_and_ends_only_its_request(monkey
     assert "done" in open_shop(scheduler)
 
 
-@pytest.mark.slow
 def test_a_step_of_the_notes_checks_at_most_one_remedy(monkeypatch):
     """No beat interrupts the checks, and a browser's worker gets a new edit only between steps."""
     checked, scheduler = [], Scheduler()

@@ -13,6 +13,8 @@ from simulator.studies.fix.search.evidence import Score
 from tests.studies import pool_files
 from tests.studies.edit.comparing import SHOP, compare, find_cell, list_lines, make_version, read_base, write_log
 
+pytestmark = pytest.mark.slow
+
 OBJECTIVE = Objective(percentile=0.99, below_ms=1000.0, failure_share=0.01)
 LEAST_CONN = SHOP.replace("upstream shop {", "upstream shop {\n    least_conn;")
 SHORT = SHOP.replace("10s", "100ms")
