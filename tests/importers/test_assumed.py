@@ -16,6 +16,7 @@ from tests.importers.traces.traced_application import Application, Run
 from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.workloads import steady
 from tests.importers.traces.written import numbered, read, zipkin
+from tests.studies.questions import report
 from tests.systems.architecture.observations import find
 
 INGRESS = """
@@ -150,6 +151,6 @@ def test_a_stress_test_of_guessed_routes_is_conditional():
 @pytest.mark.parametrize("question", [("down", "db"), ("down", "web"), ("recovery",)], ids=" ".join)
 def test_no_answer_is_certain_while_a_call_is_guessed(question):
     document = composed(web=WEB, db={"image": "postgres"})
-    guessed, confirmed = (distviz.ask(each, *question, jobs=1).report for each in (document, confirm(document)))
+    guessed, confirmed = (report(each, *question, lengths_s=[2]) for each in (document, confirm(document)))
     assert (guessed.outcome, guessed.severity) == ("unknown", "undecided") and "assumptions about db" in guessed.headline
     assert confirmed.outcome != "unknown"

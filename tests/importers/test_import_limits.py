@@ -15,6 +15,8 @@ from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported, outcome
 from tests.importers.traces.written import EPOCH_US
 
+pytestmark = pytest.mark.slow
+
 ALIASES = "x0: &x0 [a]\n" + "".join(f"x{n}: &x{n} [{', '.join([f'*x{n - 1}'] * 9)}]\n" for n in range(1, 8))
 WORDS = "word " * 10_000
 
@@ -86,7 +88,6 @@ COMPOSE_REFUSALS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", COMPOSE_REFUSALS)
 def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
     text, message = COMPOSE_REFUSALS[case]
@@ -147,6 +148,7 @@ GROWING = {
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("shared ids", "servers with one id", "deep", "wide", "cycle")
 @pytest.mark.parametrize("shape", GROWING)
 def test_four_times_the_spans_take_at_most_five_times_the_steps(shape):
     count, spans = GROWING[shape]
@@ -160,7 +162,7 @@ def test_four_times_the_spans_take_at_most_five_times_the_steps(shape):
     "body",
     [
         pytest.param(lambda at: f"extends: s{at - 1}" if at else "image: a", id="extends"),
-        pytest.param(lambda at: f"image: a, links: [{', '.join(f's{n}' for n in range(at))}]", id="links"),
+        pytest.param(lambda at: f"image: a, links: [{', '.join(f's{n}' for n in range(at))}]", id="links", marks=pytest.mark.soak),
     ],
 )
 def test_compose_import_cost_is_linear_in_file_size(body):
@@ -244,6 +246,7 @@ TRACE_REFUSALS = {
 
 
 @pytest.mark.quick_rows("long step", "rate", "instances", "queues")
+@pytest.mark.soak_except("long step", "rate", "instances", "queues", "links")
 @pytest.mark.parametrize("case", TRACE_REFUSALS)
 def test_traces_past_a_limit_are_refused_with_that_limit(case):
     spans, message = TRACE_REFUSALS[case]

@@ -16,7 +16,7 @@ from tests.importers.importing import imported, outcome
 from tests.importers.traces.generated import requests
 from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, zipkin
 
-EXAMPLES = pytest.mark.parametrize("examples", [5, pytest.param(50, marks=pytest.mark.proof), pytest.param(300, marks=pytest.mark.soak)])
+EXAMPLES = pytest.mark.parametrize("examples", [12, pytest.param(300, marks=pytest.mark.soak)])
 NAMES = st.sampled_from(["web", "api", "worker", "db", "cache", "queue", "proxy", "clients", "服务", "1"])
 IMAGES = st.sampled_from(["shop", "shop:${TAG:-1}", "postgres:16", "redis", "rabbitmq", "nginx", "grafana/grafana"])
 NUMBERS = st.integers(0, 4) | st.integers() | st.floats() | st.sampled_from(["0.5", "${N}", "1e-9"])
@@ -111,7 +111,8 @@ def test_format_order_and_gzip_do_not_change_traces(examples):
 
 
 @pytest.mark.quick_rows("compose-5")
-@EXAMPLES
+@pytest.mark.soak_except("compose-5", "compose-20", "traces-20")
+@pytest.mark.parametrize("examples", [5, 20, 300])
 @pytest.mark.parametrize(("target", "filename"), [(compose, "compose.yaml"), (traces, "traces.json")], ids=["compose", "traces"])
 def test_mutated_files_are_imported_or_refused(examples, target, filename):
     @check(4 * examples, st.sampled_from(target.SEEDS), st.lists(st.booleans(), min_size=1, max_size=4), st.integers(0, 2**32))

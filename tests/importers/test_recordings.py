@@ -202,6 +202,7 @@ def test_plain_and_gz_are_the_same():
 
 
 @pytest.mark.quick_rows("1", "2")
+@pytest.mark.soak_except("1", "2", "1048576")
 @pytest.mark.parametrize("size", [1, 2, (1 << 20) - 1, 1 << 20, (1 << 20) + 1, 3 << 20])
 def test_chunks_do_not_matter(size):
     line = b"12345678\n"

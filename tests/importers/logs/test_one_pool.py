@@ -8,6 +8,8 @@ import pytest
 import distviz
 from simulator.importers import logs, proxies
 
+pytestmark = pytest.mark.slow
+
 ONE_SITE = "a.example, b.example {\n\treverse_proxy 10.0.0.1:80 10.0.0.2:80\n}\n"
 TWO_SITES = "a.example {\n\treverse_proxy 10.0.0.1:80 10.0.0.2:80\n}\nb.example {\n\treverse_proxy 10.0.1.1:80\n}\n"
 HOSTS = [{"host": "a.example"}, {"host": "b.example:443"}]
@@ -122,7 +124,6 @@ def test_only_backends_with_servers_are_pools(other, is_mixed):
     assert read(text).is_mixed == is_mixed and not read(text, ["backend=api"]).is_mixed
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("kinds", "wrong_load"), [(HOSTS, "mixed"), ([{"sample_rate": 10}], "sampled")])
 def test_the_wrong_load_gets_no_verdict_anywhere(kinds, wrong_load, tmp_path):
     (tmp_path / "access.log").write_text(write(kinds))
@@ -133,7 +134,6 @@ def test_the_wrong_load_gets_no_verdict_anywhere(kinds, wrong_load, tmp_path):
     assert [finding.kind for finding in run.report.findings] == ["no_prediction"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("strategy", [None, "power_of_two"])
 def test_a_stress_test_names_a_guessed_strategy(strategy, tmp_path):
     (tmp_path / "log.jsonl").write_text(write([{}]))

@@ -9,6 +9,8 @@ from simulator.importers.logs import pool_notes
 from simulator.scenarios.mistake import Mistake, Phrase
 from tests.importers.logs.shop_logs import CONFIGS, EXPORT, NGINX, ORDER, PAGE, ROWS, STAFF, STATIC, read_setup, split, write_log
 
+pytestmark = pytest.mark.slow
+
 HOST_NAMES = NGINX.replace("10.0.0.1;", "a:81;").replace("10.0.0.2;", "b:81;").replace("10.0.1.1;", "c:82;")
 
 

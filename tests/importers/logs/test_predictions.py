@@ -50,9 +50,8 @@ def test_impossible_setup_is_refused(current, field):
     assert refused.value.field == field
 
 
-@pytest.mark.proof
 @proof
-@pytest.mark.parametrize("write", [nginx_log, haproxy_log])
+@pytest.mark.parametrize("write", [nginx_log, pytest.param(haproxy_log, marks=pytest.mark.soak)])
 @pytest.mark.parametrize(
     "setup",
     [Setup(6), Setup(5, 3), Setup(30), Setup(8, 1, "least_connections"), Setup(12, 2, "power_of_two"), Setup(6, 4, "random")],

@@ -14,12 +14,13 @@ from simulator.scenarios.recordings.baseline import COMPARED, LATENCIES, logged_
 from simulator.scenarios.recordings.prediction import Prediction, predict
 from tests.importers.logs.proxy_logs import Served, Setup, Traffic, csv_log, haproxy_log, nginx_log, serve
 from tests.importers.logs.reading import CASES, shared
-from tests.proof import seeds
+from tests.proof import proof_seeds, soak_seeds
 
 pytestmark = pytest.mark.slow
 
 WRITERS = (csv_log, haproxy_log, nginx_log, lambda served: nginx_log(served, named=False))
 DIRECTIVES = {"round_robin": "", "least_connections": "least_conn;", "power_of_two": "random two least_conn;", "random": "random;"}
+BALANCING = (*DIRECTIVES.values(), "ip_hash;", "hash $request_uri;")
 PUBLIC = (
     *("gatling-3.3-text-simulation.log", "gatling-3.5-text-simulation.log", "gatling-3.14-binary-simulation.log"),
     *("jmeter.jtl.csv", "jmeter.jtl.xml", "k6.csv", "nginx-json.log", "vegeta.jsonl"),
@@ -58,7 +59,7 @@ def overlapping(rng: random.Random) -> Traffic:
     return sorted(found)
 
 
-@pytest.mark.parametrize("tried", seeds(10, 60, soak=1000))
+@pytest.mark.parametrize("tried", [pytest.param(range(1, 11), id="10 seeds"), *proof_seeds(10, first=11), *soak_seeds(1000)])
 def test_generated_logs_are_reproduced(tried):
     for seed in tried:
         rng = random.Random(seed)
@@ -74,7 +75,8 @@ def test_generated_logs_are_reproduced(tried):
             assert {name: prediction.figures[name].value for name in LATENCIES} == pytest.approx(prediction.logged, rel=0.05, abs=1), seed
 
 
-@pytest.mark.parametrize("directive", [None, *DIRECTIVES.values(), "ip_hash;", "hash $request_uri;"])
+@pytest.mark.soak_except(*(f"{name}-None" for name in PUBLIC), *(f"k6.csv-{directive}" for directive in BALANCING))
+@pytest.mark.parametrize("directive", [None, *BALANCING])
 @pytest.mark.parametrize("name", PUBLIC)
 def test_public_logs_are_reproduced(name, directive):
     logged, replay, _config = replayed(shared(f"samples/logs/{name}"), None if directive is None else nginx(3, directive))

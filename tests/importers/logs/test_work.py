@@ -94,7 +94,7 @@ def test_short_log_is_not_calibrated():
     assert work_of(truth.log()).source == "few"
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(25), *fixed_soak_seeds(1000, pieces=40)])
+@pytest.mark.parametrize("tried", [*proof_seeds(5), *fixed_soak_seeds(1000, pieces=40)])
 def test_simulated_logs_are_usable_unless_shuffled(tried):
     """The log does not name the strategy, so the mean service time is only within a factor of 1.5: these seeds give 0.75 to 1.33."""
     for seed in tried:

@@ -1,11 +1,14 @@
 """The changed lines of an edit, and reverting them."""
 
+import pytest
 from hypothesis import given, seed
 from hypothesis import strategies as st
 
 from simulator.importers.proxies.edits.differences import drop_comment, list_hunks, revert, split_hunk
 from simulator.importers.proxies.edits.pairing import pair_names
 from simulator.importers.proxies.edits.versions import Version
+
+pytestmark = pytest.mark.slow
 
 LINES = st.lists(st.sampled_from(["a 1;", "a 2;", "b {", "}", "  c;  # note", "", "# d", "e '#';"]), max_size=12)
 

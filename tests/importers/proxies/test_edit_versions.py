@@ -13,6 +13,8 @@ from tests.importers.proxies.go_samples import CADDY, TRAEFIK
 from tests.importers.proxies.nginx_folder import MAIN, SITE, SITES, UPSTREAM, write_files
 from tests.importers.proxies.uploading import upload_flat, upload_zip
 
+pytestmark = pytest.mark.slow
+
 SAMPLES = Path(__file__).parent / "samples"
 CASES = Path(__file__).resolve().parents[4] / "shared" / "cases" / "configurations"
 NGINX = {"nginx.conf": MAIN, **SITES}

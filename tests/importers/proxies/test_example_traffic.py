@@ -11,6 +11,8 @@ from simulator.scenarios.pool_documents import list_pools
 from simulator.scenarios.traffic_facts import find_guesses, read_facts, state_traffic
 from tests.importers.proxies.reading import import_pool, write_nginx
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("servers", "rate_per_s"),

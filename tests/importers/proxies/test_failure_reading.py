@@ -5,6 +5,8 @@ import pytest
 from tests.importers.proxies.failure_samples import SESSION, caddy, envoy, haproxy, nginx, traefik
 from tests.importers.proxies.reading import applied, option, read, scenario
 
+pytestmark = pytest.mark.slow
+
 CLIENTS = scenario(sources={"population": 100})
 ALL = [500, 501, 502, 503, 504]
 CONNECT, STATUSES, RETRY_ON = "retries.connect_timeout_ms", "retries.statuses", "retries.retry_on"

@@ -15,6 +15,8 @@ from simulator.studies.fix.exports.patch import write_patch, write_scenario_patc
 from simulator.studies.fix.verdict.model import Change, Fix
 from tests.importers.proxies.patching import fix_config, import_file, run_patch
 
+pytestmark = pytest.mark.slow
+
 BUILT_IN = sorted((Path(simulator.scenarios.__file__).parent / "builtin" / "load_balancer").glob("*.json"))
 SCENARIO = """{
   "format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 10,

@@ -18,6 +18,8 @@ from simulator.scenarios.pool_documents import list_pools
 from simulator.terminal.configuration_argument import adopt_configuration
 from tests.importers.proxies.manifests import deployment, http_route, ingress, make, read, read_text, service, write, write_log
 
+pytestmark = pytest.mark.slow
+
 OBJECTS = [deployment(), service(), ingress()]
 PLAIN = write(*OBJECTS)
 AS_LIST = {"apiVersion": "v1", "items": OBJECTS, "kind": "List"}

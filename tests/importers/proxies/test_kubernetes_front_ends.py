@@ -9,6 +9,8 @@ from simulator.studies.stress.balancer.rows import find_product, list_rows
 from simulator.studies.stress.request import StressRequest
 from tests.importers.proxies.manifests import ALB, NGINX, TRAEFIK, deployment, http_route, ingress, list_reasons, load, make, service
 
+pytestmark = pytest.mark.slow
+
 ENDPOINTS = "deployment.endpoints"
 IP = {f"{ALB}target-type": "ip"}
 RETRY = make("Middleware", "again", {"retry": {"attempts": 4}})

@@ -24,6 +24,8 @@ from tests.importers.proxies.manifests import (
     write,
 )
 
+pytestmark = pytest.mark.slow
+
 REQUESTS = {"resources": {"requests": {"cpu": "250m"}}}
 PROXY = {"name": "proxy", "image": "nginx:1", "ports": [{"containerPort": 8080}]}
 

@@ -18,7 +18,7 @@ def write_site(pools, routes):
     return f"{''.join(upstreams)}server {{\n{''.join(locations)}}}\n"
 
 
-@pytest.mark.slow
+@pytest.mark.soak
 def test_500_pools_and_5000_routes_of_nginx_take_seconds():
     start = time.process_time()
     setup = read(write_site(500, 5000))
@@ -36,6 +36,7 @@ def test_a_patch_reaches_the_routes_of_one_pool_in_a_large_server(tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.soak_except("haproxy")
 @pytest.mark.parametrize(
     ("start", "route", "end"),
     [

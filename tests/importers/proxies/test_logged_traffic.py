@@ -11,6 +11,8 @@ from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.recordings.baseline import baseline_of
 from tests.importers.logs.shop_logs import CONFIGS, EXPORT, ORDER, PAGE, Row, read_setup, write_log
 
+pytestmark = pytest.mark.slow
+
 NGINX = "upstream app { server 10.0.0.1; server 10.0.0.2; } server { location / { proxy_pass http://app; proxy_read_timeout 2s; } }"
 HAPROXY = "backend app\n  mode http\n  timeout server 2s\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n"
 CADDY = ":80 {{\n  reverse_proxy 10.0.0.1:80 10.0.0.2:80 {{\n    lb_retries 1\n    {}\n  }}\n}}\n"

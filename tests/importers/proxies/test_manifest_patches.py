@@ -24,6 +24,8 @@ from tests.importers.proxies.manifest_patching import (
     write_manifests,
 )
 
+pytestmark = pytest.mark.slow
+
 ROLLOUT = ("pre_stop", "readiness_probe", "no_unavailable")
 ALB = "alb.ingress.kubernetes.io/"
 HPA = """\

@@ -20,6 +20,8 @@ from tests.importers.proxies.reading import applied, read, servers
 from tests.studies.computing import compute_all, plan_study
 from tests.studies.pool_files import NGINX
 
+pytestmark = pytest.mark.slow
+
 ONE, TWO, THREE = (f"zebra{number}.test:80" for number in (1, 2, 3))
 
 
@@ -91,7 +93,6 @@ def test_a_proxy_with_its_defaults_has_no_names():
     assert parse(describe_pool({"servers": 2, "rate_per_s": 5, "service_ms": 50, "proxy": "nginx"})).proxy.names is None
 
 
-@pytest.mark.slow
 def test_a_report_names_the_server_of_a_fault(shop):
     crash = {"at_ns": 11 * 10**9, "kind": "crash", "target": "server-1"}
     named = parse(shop.document() | {"duration_s": 20, "actions": [crash]})
@@ -100,7 +101,6 @@ def test_a_report_names_the_server_of_a_fault(shop):
     assert TWO in " ".join(report.assumptions) and "server-1" in " ".join(hidden.assumptions)
 
 
-@pytest.mark.slow
 def test_a_stress_test_names_the_server_that_it_hits_and_stores_no_name(shop):
     study = plan_study(StressStudy, shop, {"tests": ["crash"], "seeds": 2, "fault_s": 3, "strategies": ["random"]})
     results = compute_all(study)

@@ -9,6 +9,8 @@ from tests.importers.proxies.patching import CHECKS, fix_config, import_file
 from tests.importers.proxies.reading import drop_names
 from tests.importers.proxies.sites import caddy, envoy, haproxy, patch, traefik
 
+pytestmark = pytest.mark.slow
+
 HOST = "shop.example"
 BY_HOST = f"acl shop hdr(host) -i {HOST}\n  use_backend app if shop"
 PLAIN = [haproxy(), haproxy(defaults="option httpchk"), haproxy(server="check"), caddy(), traefik(), envoy()]

@@ -15,6 +15,8 @@ from tests.importers.proxies.patch_samples import SAMPLES
 from tests.importers.proxies.patching import apply_patch, assert_reads_back, enter_servers, fix_config, import_file, refusal
 from tests.importers.proxies.reading import read
 
+pytestmark = pytest.mark.slow
+
 NO_LINES = {
     "caddy, weights": "reverse_proxy {\n\tto a:80\n\tto b:80\n\tlb_policy weighted_round_robin 1 2\n}\n",
     "haproxy, a template": "backend shop\n  mode http\n  server-template web 2 shop.example:80\n",

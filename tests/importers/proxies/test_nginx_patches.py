@@ -11,6 +11,8 @@ from simulator.scenarios.withheld import Withheld
 from tests.importers.proxies.patching import fix_config, import_file, patch_file, run_patch, side, write_files
 from tests.importers.proxies.reading import read, scenario
 
+pytestmark = pytest.mark.slow
+
 POOLS = "upstream shop {\n  server a:80;\n  server b:80;\n}\nupstream blog {\n  server c:80;\n}\n"
 SITES = {
     "one line serves a whole server": """

@@ -8,6 +8,8 @@ from tests.importers.proxies.patching import fix_config, import_file
 from tests.importers.proxies.reading import scenario
 from tests.importers.proxies.sites import caddy, envoy, haproxy, patch, traefik
 
+pytestmark = pytest.mark.slow
+
 GUARD = "http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE }"
 WRITES = "http-request disable-l7-retry if { method POST PATCH }"
 GUARDED = f"{WRITES}\n  default_backend app"

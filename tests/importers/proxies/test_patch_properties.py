@@ -20,6 +20,8 @@ from tests.importers.proxies import go_samples
 from tests.importers.proxies.patching import REMEDIES, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.wanted_changes import FILES
 
+pytestmark = pytest.mark.slow
+
 CORPUS = {f"corpus/{path.name}": path.read_text(encoding="utf-8") for path in sorted((Path(__file__).parent / "corpus").iterdir())}
 GO = {name: text for name, text in vars(go_samples).items() if name.startswith(("CADDY", "TRAEFIK")) and isinstance(text, str)}
 ENVOY = yaml.safe_load(FILES["envoy"])
@@ -68,8 +70,9 @@ def assert_rest_stays(before, after):
         assert line[line.index(b"# caf") :] in after, line
 
 
+@pytest.mark.parametrize("most_patches", [1, pytest.param(ROUNDS, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("name", TEXTS)
-def test_a_patched_file_reads_back_as_simulated_and_keeps_its_other_lines(name, tmp_path):
+def test_a_patched_file_reads_back_as_simulated_and_keeps_its_other_lines(name, most_patches, tmp_path):
     rng, patched = random.Random(name), 0
     for _ in range(ROUNDS):
         content = vary(TEXTS[name], rng)
@@ -92,4 +95,6 @@ def test_a_patched_file_reads_back_as_simulated_and_keeps_its_other_lines(name, 
             assert_reads_back(document, config, setup, after)
             assert_rest_stays(content, after)
             patched += 1
+        if patched == most_patches:
+            break
     assert patched or name.endswith(("on one line", "in flow style"))  # a secret shares its line with the settings

@@ -3,6 +3,7 @@
 import codecs
 import random
 import re
+from itertools import islice
 from textwrap import dedent
 
 import pytest
@@ -13,6 +14,8 @@ from simulator.importers.proxies.patching.patch import make_patch
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.patch_samples import SAMPLES
 from tests.importers.proxies.patching import assert_reads_back, enter_servers, fix_config, import_file, refusal, run_patch
+
+pytestmark = pytest.mark.slow
 
 SECRETS = ("hunter2", "swordfish", "48151623", "c2hvcDpzM2NyM3Q=", "$2a$14$Zkx19XLiW6VYouLHR5NmfO", "sk_live_4eC39HqLyj", "Tr0ub4dor&3")
 COMMENTS = ("# @7", "# the password is @", "#server http://bob:@@10.0.0.9;")
@@ -58,10 +61,12 @@ def save(lines, name, rng):
     return rng.choice([b"", codecs.BOM_UTF8]) + (newline.join(lines) + rng.choice([newline, ""])).encode()
 
 
+@pytest.mark.parametrize("step", [4, pytest.param(1, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("name", SAMPLES)
-def test_a_secret_on_any_line_stays_out_of_the_patch(name, tmp_path):
+def test_a_secret_on_any_line_stays_out_of_the_patch(name, step, tmp_path):
+    """Each line has three cases, so every fourth case takes their shapes in turn."""
     rng, patched, refused = random.Random(name), 0, 0
-    for lines, secret in plant(name, rng):
+    for lines, secret in islice(plant(name, rng), 0, None, step):
         content = save(lines, name, rng)
         try:
             document, setup = import_file(content)
@@ -79,7 +84,7 @@ def test_a_secret_on_any_line_stays_out_of_the_patch(name, tmp_path):
         assert after.count(secret.encode()) == 1
         assert_reads_back(document, config, setup, enter_servers(content, after))
         patched += 1
-    assert patched >= max(12, 2 * refused)
+    assert patched >= max(12 / step, 2 * refused)
 
 
 def test_hunks_with_uneven_context_apply_at_their_own_lines(tmp_path):

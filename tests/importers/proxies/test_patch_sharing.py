@@ -9,6 +9,8 @@ from simulator.importers import proxies
 from simulator.importers.proxies.patching.patch import make_patch
 from tests.importers.proxies.patching import fix_config, import_file, patch_file, refusal
 
+pytestmark = pytest.mark.slow
+
 SHARED = {
     "caddy, subdirectives": "(slow) {\n\ttransport http {\n\t\tresponse_header_timeout 9s\n\t}\n}\n"
     + "".join(f":8{n} {{\n\treverse_proxy {name}:80 {{\n\t\timport slow\n\t}}\n}}\n" for n, name in enumerate(("blog", "shop"))),

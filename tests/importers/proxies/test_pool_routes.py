@@ -15,6 +15,8 @@ from tests.importers.proxies.patching import fix_config, import_file, patch_file
 from tests.importers.proxies.reading import drop_names, read, scenario
 from tests.importers.proxies.sites import envoy, haproxy, traefik
 
+pytestmark = pytest.mark.slow
+
 POOL = "upstream app {\n  server a:80;\n  server b:80;\n}\n"
 CONNECTS = {"retry_policy": {"retry_on": "connect-failure", "num_retries": 1}}
 
@@ -154,7 +156,6 @@ def test_a_second_fix_starts_from_the_patched_routes(product, tmp_path):
     assert [read_route(again, "/export/", f"retries.{name}") for name in ("retries", "connect_timeout_ms")] == [2, 250]
 
 
-@pytest.mark.slow
 def test_thousands_of_routes_stay_within_the_limits():
     text = nginx({f"/r{number}/": f"proxy_read_timeout {number + 61}s;" for number in range(4999)} | {"/": ""})
     document = parse(proxies.apply(read(text), None))

@@ -17,6 +17,8 @@ from tests.importers.proxies.patching import fix_config, write_files
 from tests.importers.proxies.reading import read
 from tests.importers.proxies.uploading import import_setup, upload_zip
 
+pytestmark = pytest.mark.slow
+
 SITE = UPSTREAM + "\nserver {\n  location / {\n    proxy_pass http://shop;\n  }\n}\n"
 
 

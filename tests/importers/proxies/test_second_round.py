@@ -15,6 +15,8 @@ from tests.importers.proxies.patch_samples import SAMPLES
 from tests.importers.proxies.patching import REMEDIES, apply_patch, assert_reads_back, fix_config, import_file, patch_file
 from tests.importers.proxies.reading import read
 
+pytestmark = pytest.mark.slow
+
 TEXTS = SAMPLES | {
     "nginx, workers": f"worker_processes 4;\nevents {{}}\nhttp {{\n{SAMPLES['nginx']}}}\n",
     "caddy, no block": ":80 {\n\treverse_proxy a:80 b:80\n}\n",
@@ -30,8 +32,9 @@ def list_changed(document, config):
     return sorted((line.kind, line.text.strip()) for line in list_lines(document, config) if line.kind in ("add", "remove"))
 
 
+@pytest.mark.parametrize("most_rounds", [1, pytest.param(ROUNDS, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("name", TEXTS)
-def test_a_second_round_is_that_of_the_patched_file(name, tmp_path):
+def test_a_second_round_is_that_of_the_patched_file(name, most_rounds, tmp_path):
     rng, rounds = random.Random(name), 0
     remedies = [remedy for remedy in REMEDIES if remedy != "more servers" or name in SAMPLES]
     for _ in range(ROUNDS):
@@ -52,6 +55,8 @@ def test_a_second_round_is_that_of_the_patched_file(name, tmp_path):
         with pytest.raises(Mistake, match="Apply the first patch"):
             make_patch(fixed, second, setup, "a")
         rounds += 1
+        if rounds == most_rounds:
+            break
     assert rounds
 
 

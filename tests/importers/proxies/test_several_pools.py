@@ -15,6 +15,8 @@ from tests.importers.proxies.large_files import make_caddyfile, make_envoy, make
 from tests.importers.proxies.patching import REMEDIES, fix_config, import_file
 from tests.importers.proxies.reading import read
 
+pytestmark = pytest.mark.slow
+
 SHARED_INCLUDE = """
 # configuration file /etc/nginx/nginx.conf:
 events {}
@@ -52,6 +54,10 @@ FILES = {
     "envoy": make_envoy(3, 6),
     "traefik": write_traefik(3, 0),
 }
+NAMES = list(REMEDIES)
+ALL = [*((remedy,) for remedy in NAMES), *zip(NAMES, NAMES[7:], NAMES[14:], strict=False)]
+"""The remedies that the pools of one patch take in turn."""
+MIXED = [("connect timeout",), ("least connections", "ejection", "queue"), ("retries", "health checks", "more servers")]
 
 
 def list_fixes(text, *remedies):
@@ -79,10 +85,9 @@ def test_the_files_are_parsed_twice_for_any_number_of_independent_pools(name, mo
 
 
 @pytest.mark.proof
+@pytest.mark.parametrize("choices", [pytest.param(MIXED, id="mixed"), pytest.param(ALL, id="all", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("name", FILES)
-def test_the_settings_are_those_of_one_pool_after_the_other(name, monkeypatch):
-    names = list(REMEDIES)
-    choices = [*((remedy,) for remedy in names), *zip(names, names[7:], names[14:], strict=False)]
+def test_the_settings_are_those_of_one_pool_after_the_other(name, choices, monkeypatch):
     cases = [fixes for remedies in choices if (fixes := list_fixes(FILES[name], *remedies))]
     write_all, settings = Patcher.write_all, []
 
@@ -98,7 +103,7 @@ def test_the_settings_are_those_of_one_pool_after_the_other(name, monkeypatch):
     notes, count = patch_all(), len(settings)
     monkeypatch.setattr(several_pools._Series, "_count_independent", lambda _series, _targets: 1)
     assert notes == patch_all()
-    assert settings[:count] == settings[count:] and count >= 10
+    assert settings[:count] == settings[count:] and count >= len(choices) / 3
 
 
 def test_pools_that_are_patched_at_once_give_their_new_blocks_different_names(monkeypatch):

@@ -12,6 +12,8 @@ from tests.importers.proxies.patching import fix_config, patch_file
 from tests.importers.proxies.reading import applied, import_without_cookie, read, scenario
 from tests.python_api.fix_cases import write_proxy_files
 
+pytestmark = pytest.mark.slow
+
 HAPROXY = "backend app\n mode http\n cookie SRV insert indirect\n server a a:80 cookie w1\n server b b:80 cookie w2\n"
 NGINX = "upstream app {\n sticky cookie SRV;\n server a:80;\n server b:80;\n}\nserver {\n location / {\n proxy_pass http://app;\n }\n}\n"
 FILES = {

@@ -17,6 +17,8 @@ from tests.importers.traces.mutated import mutated
 from tests.importers.traces.sdk_output import as_json, assert_same_as_json, bodies, go_span, node_span, printed, python_span, spans
 from tests.importers.traces.written import read
 
+pytestmark = pytest.mark.slow
+
 EXPORTERS = {
     "python": python_span,
     "python on one line": partial(python_span, indent=None),
@@ -113,7 +115,6 @@ def test_a_truncated_span_is_reported():
     assert remarks[0] == "Spans skipped because they are truncated or mixed with other output: 1."
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("write", [python_span, go_span])
 def test_an_unexpected_value_is_ignored_or_refused(write):
     readable = 0

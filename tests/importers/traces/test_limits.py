@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from functools import cache
 
 import numpy as np
 import pytest
@@ -16,6 +17,7 @@ from tests.importers.traces.documents import edited, numbers, parts
 from tests.importers.traces.traced_system import Setup, System
 from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.importers.traces.written import Piece, jaeger, numbered, otlp, read, zipkin
+from tests.proof import single_seeds
 
 pytestmark = pytest.mark.slow
 
@@ -55,6 +57,11 @@ def imported(setup, **options):
     return scenario_of_traces(call_graph(System(setup).spans), "shop", **({"sampling_rate": 1} | options))
 
 
+@cache
+def import_limited(name):
+    return imported(LIMITED[name][0])
+
+
 def links(document):
     return {f"{link['source']}->{link['target']}": link for link in document["config"]["links"]}
 
@@ -91,23 +98,38 @@ def test_threads_and_a_pool_are_inferred_and_the_other_limits_are_unknown():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except(
+    "workers at one socket",
+    "a pool in each instance",
+    "a pool with a span of its own",
+    "a pool inside the queries",
+    "a pool of single queries",
+    "a core in FIFO order",
+    "shared cores",
+    "an event loop",
+)
 @pytest.mark.parametrize("name", LIMITED)
-def test_a_limit_is_found_and_predicts_a_higher_load(name):
-    setup, limits = LIMITED[name]
-    document = imported(setup)
-    assert inferred(document) == limits
-    assert_predicts(document, setup, 1.3)
+def test_a_limit_is_found(name):
+    assert inferred(import_limited(name)) == LIMITED[name][1]
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("a pool in each instance", "a core in FIFO order")
+@pytest.mark.parametrize("name", LIMITED)
+def test_a_limit_predicts_a_higher_load(name):
+    assert_predicts(import_limited(name), LIMITED[name][0], 1.3)
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("seed", single_seeds(1, soak=3))
 @pytest.mark.parametrize("name", UNLIMITED)
-def test_no_limit_is_invented(name):
-    for seed in (1, 2, 3):
-        document = imported(replace(UNLIMITED[name], seed=seed))
-        assert inferred(document) == {} and "seem to hold" not in document["text"]["en"]
+def test_no_limit_is_invented(name, seed):
+    document = imported(replace(UNLIMITED[name], seed=seed))
+    assert inferred(document) == {} and "seem to hold" not in document["text"]["en"]
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0.3")
 @pytest.mark.parametrize("sampling", [0.1, 0.3, 0.5])
 def test_sampled_traces_give_lower_bounds_and_no_limit(sampling):
     graph = call_graph(System(Setup(rate=85, pool=6, requests=6000, sampling=sampling)).spans)
@@ -119,6 +141,7 @@ def test_sampled_traces_give_lower_bounds_and_no_limit(sampling):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0.2")
 @pytest.mark.parametrize("sampling", [1, 0.2])
 def test_the_waiting_for_a_given_pool_is_not_counted_twice(sampling):
     setup = Setup(rate=28, pool=2, requests=round(1500 / sampling), sampling=sampling)

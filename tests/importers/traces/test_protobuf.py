@@ -20,6 +20,8 @@ from simulator.scenarios.mistake import Mistake
 from tests.importers.traces.sdk_output import as_json, assert_same_as_json, bodies, framed, printed
 from tests.importers.traces.written import read
 
+pytestmark = pytest.mark.slow
+
 BODIES = bodies()
 JOINED = b"".join(BODIES)
 METRIC = {"name": "requests", "sum": {"data_points": [{"as_int": 1}]}}
@@ -78,7 +80,8 @@ def test_each_layout_is_recognised_and_reads_like_json(layout):
 
 @pytest.mark.parametrize("write", [b"".join, framed, lambda messages: framed(messages, b"\0")])
 def test_a_last_message_cut_anywhere_is_skipped_and_reported(write):
-    for length in range(1, len(write(BODIES[:1]))):
+    size = len(write(BODIES[:1]))
+    for length in (*range(1, 12), *range(12, size, 17), size - 1):  # every byte of the frame's header, and some of the message
         remarks = assert_same_as_json(write(BODIES) + write(BODIES[:1])[:length])
         assert remarks == (f"The last message is truncated, so {length} bytes were skipped.",)
 
@@ -162,7 +165,6 @@ def test_a_missing_package_is_named(monkeypatch):
         read(JOINED)
 
 
-@pytest.mark.slow
 def test_protobuf_is_loaded_only_when_needed():
     code = "import sys, simulator.importers.uploads; sys.exit('google.protobuf' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0

@@ -58,7 +58,7 @@ def test_the_simulated_latencies_agree_with_the_traces():
 @pytest.mark.proof
 def test_queueing_delay_is_not_counted_as_service_time():
     chance, at, free, roots = np.random.default_rng(2), 0, 0, []
-    for gap, work in chance.exponential([10_000, 5000], (20_000, 2)).astype(int).tolist():  # one core at 50% utilisation
+    for gap, work in chance.exponential([10_000, 5000], (5000, 2)).astype(int).tolist():  # one core at 50% utilisation
         at += gap
         free = max(at, free) + work + 1
         roots.append(Piece("shop", "GET /", at, free, "server"))

@@ -16,6 +16,8 @@ from tests.importers.traces.uncalibrated import scenario_of_traces
 from tests.validation.services import store
 from tests.validation.services.systems import SYSTEMS
 
+pytestmark = pytest.mark.slow
+
 SHAPES = {
     "log-normal": lambda random, count: random.lognormal(3, 1.2, count),
     "Pareto": lambda random, count: 10 + 10 * random.pareto(1.3, count),
@@ -47,7 +49,7 @@ def assert_same_distribution(kept, traced):
     assert 0.995 * find_quantile(traced, 0.999) <= find_quantile(kept, 0.999) <= 1.005 * traced.max()
 
 
-@pytest.mark.parametrize("count", [251, 400, 1000, 3000, pytest.param(20_000, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("count", [251, 400, 1000, 3000, pytest.param(20_000, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("shape", SHAPES)
 def test_the_samples_have_the_mean_and_the_quantiles_of_the_traces(shape, count):
     traced_ms = SHAPES[shape](np.random.default_rng(count), count)
@@ -63,6 +65,7 @@ def test_equally_slow_requests_are_all_represented():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("shop")
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_so_have_those_of_the_recorded_systems(name):
     graph = call_graph(read_traces(BytesIO(lzma.decompress(store.traces_file(SYSTEMS[name]).read_bytes()))).spans)
@@ -72,7 +75,6 @@ def test_so_have_those_of_the_recorded_systems(name):
         assert_same_distribution(np.array([endpoint.latency_ns[visit] * scale for visit, scale in chosen]), endpoint.latency_ns[visits])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("cores", [None, "web=1"])
 def test_an_event_loop_keeps_its_tail(cores):
     document = scenario_of_traces(call_graph(EventLoop(25, 3000).spans), "web", sampling_rate=1, cores=cores)

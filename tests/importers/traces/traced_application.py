@@ -2,6 +2,7 @@
 
 import random
 from dataclasses import dataclass
+from functools import cache
 from itertools import count
 
 import numpy as np
@@ -95,6 +96,7 @@ class Run:
         self.spans.append(Span(trace, number, parent, "web", name, kind, *times, False, peer=peer, origin=origin))
 
 
+@cache
 def find_highest_load(application, slo_ms):
     """The rate at which p99 reaches the SLO, to within 3 %."""
     low, high = 5.0, 640.0
