@@ -14,6 +14,8 @@ from simulator.terminal.command import CommandError
 from tests.studies.pool_files import write_log
 from tests.studies.questions import single
 
+pytestmark = pytest.mark.slow
+
 RATE, FLOOD = "arrivals.rate_per_s", "--set arrivals.rate_per_s=1e7"
 MANY_SERVERS = "--set servers.0.count=1000 --set servers.0.slots=100"
 

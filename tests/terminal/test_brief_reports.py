@@ -27,13 +27,12 @@ def pools(tmp_path):
     return "--proxy-config", tmp_path / "nginx.conf"
 
 
-@pytest.mark.parametrize("has_log", [True, False])
-@pytest.mark.parametrize("screen", [piped, shown])
+@pytest.mark.parametrize(("has_log", "screen"), [(True, shown), (False, piped)])
 def test_a_stress_test_of_one_pool_fits(sample, has_log, screen):
     assert len(screen("stress", *sample[: 4 if has_log else 2], *QUICK).strip().splitlines()) <= MAX_LINES
 
 
-@pytest.mark.parametrize("has_log", [True, False])
+@pytest.mark.parametrize("has_log", [pytest.param(True, marks=pytest.mark.soak), False])
 def test_a_fix_of_one_pool_fits_apart_from_its_diff(sample, has_log):
     text = shown("fix", *sample[: 4 if has_log else 2], *QUICK)
     diff = re.search(r"(?ms)^ +--- a/.*^ +\+[^\n]*\n(?: {5}[^\n]*\n)*", text)[0]

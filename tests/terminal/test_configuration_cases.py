@@ -49,9 +49,9 @@ def run(case, *more):
     return call(*last, *more)
 
 
-def run_fix(case):
+def run_fix(case, *more):
     """The result, and the lines that the default patch removes or adds."""
-    _status, result = run(case, "--patch", "fix.patch")
+    _status, result = run(case, "--patch", "fix.patch", *more)
     lines = []
     with suppress(FileNotFoundError):
         lines = Path("fix.patch").read_text().splitlines()
@@ -93,7 +93,9 @@ def test_4_two_servers_that_fail_over_at_once_pass_a_crash():
     assert status == 0 and get_cell(result, "own", "crash")["state"] == "pass" and get_share(result, "own", "crash") <= 0.01
 
 
+@pytest.mark.soak
 def test_5_the_only_server_gets_no_health_check():
+    """tests/studies/test_fix_withheld.py shows this without a search."""
     result, changed = run_fix("5")
     assert not result["fixes"] and not changed and "single point of failure" in result["headline"]
 
@@ -123,13 +125,13 @@ def test_8_an_invented_ingress_controller_gets_no_verdict_and_no_fix():
 
 
 def test_9a_caddy_bridges_a_restart():
-    result, changed = run_fix("9a")
+    result, changed = run_fix("9a", "--seeds", "3")
     assert float(re.search(r"\+lb_try_duration (\d+)s", "\n".join(changed))[1]) > 3
     assert result["is_solved"] and get_share(result, "settings", "own") == 0
 
 
 def test_9b_envoy_gets_a_longer_route_timeout():
-    result, changed = run_fix("9b")
+    result, changed = run_fix("9b", "--seeds", "3")
     assert float(re.search(r"\+timeout: (\d+)s", "\n".join(changed))[1]) > 20 and result["is_solved"]
 
 

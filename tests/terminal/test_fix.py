@@ -6,10 +6,14 @@ import pty
 import re
 import signal
 import subprocess
+from copy import deepcopy
+from io import StringIO
 
 import pytest
+from django.core.management import call_command
 
 import distviz
+from simulator.studies.fix.study import FixStudy
 from simulator.terminal.command import CommandError
 from simulator.terminal.example_files import read_example
 from tests.manual_pages import blocks, page
@@ -23,6 +27,23 @@ pytestmark = pytest.mark.slow
 
 QUICK = (*SMALL_FLAGS, "--jobs", "1")
 ERRORS = ("--tests", "errors", *QUICK)
+TWO_FIXES = ("--tests", "errors,spike", "--load", "3", *QUICK)
+
+
+@pytest.fixture(autouse=True, scope="module")
+def _shared_tasks():
+    """Many commands search for the same fix. In this process, each task of equal searches is computed once."""
+    perform, performed = FixStudy.perform, {}
+
+    def perform_once(study, task, setup, beat):
+        key = json.dumps([study.document.document(), study.plan, task])
+        if key not in performed:
+            performed[key] = perform(study, task, setup, beat)
+        return deepcopy(performed[key])
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(FixStudy, "perform", perform_once)
+        yield
 
 
 @pytest.fixture
@@ -89,9 +110,11 @@ def test_the_exit_code_is_1_if_no_fix_passes(pool):
 
 
 def test_the_exit_code_is_that_of_the_saved_fix(pool, tmp_path):
-    words = ("fix", pool, "--tests", "errors,spike", "--load", "3", *QUICK)
-    searched, saved = run(*words), run(*words, "--save-scenario", tmp_path / "fixed.json")
-    assert (searched.code, saved.code) == (0, 1) and "Fix A comes first, because it needs no more servers." in flat(saved.out)
+    out = StringIO()
+    call_command("fix", pool, *TWO_FIXES, stdout=StringIO())  # it would exit for any code but 0
+    with pytest.raises(SystemExit) as ending:
+        call_command("fix", pool, *TWO_FIXES, "--save-scenario", tmp_path / "fixed.json", stdout=out, stderr=StringIO())
+    assert ending.value.code == 1 and "Fix A comes first, because it needs no more servers." in flat(out.getvalue())
 
 
 def test_an_alternative_is_saved_only_when_it_is_named(pool, tmp_path):
@@ -100,12 +123,12 @@ def test_an_alternative_is_saved_only_when_it_is_named(pool, tmp_path):
     result = as_json(*words, "--save-scenario", tmp_path / "default.json")
     assert result["alternative"]["warnings"] and not result["fixes"]
     assert not (tmp_path / "default.json").exists()
-    run(*words, "--fix", "alternative", "--save-scenario", tmp_path / "chosen.json")
+    piped(*words, "--fix", "alternative", "--save-scenario", tmp_path / "chosen.json")
     assert distviz.load_scenario(tmp_path / "chosen.json").options != distviz.load_scenario(pool).options
 
 
 def test_the_saved_scenario_has_the_slo_that_it_was_fixed_for(pool, tmp_path):
-    run("fix", pool, *ERRORS, "--objective", "p99 <= 2500 ms", "--save-scenario", tmp_path / "fixed.json")
+    piped("fix", pool, *ERRORS, "--objective", "p99 <= 2500 ms", "--save-scenario", tmp_path / "fixed.json")
     assert json.loads((tmp_path / "fixed.json").read_bytes())["objective"]["below_ms"] == 2500
 
 
@@ -221,7 +244,7 @@ def test_the_hint_for_a_misplaced_file_names_the_command_that_was_run(command, t
 
 
 def test_the_report_has_the_checks_and_says_which_fix_is_recommended_and_which_is_saved(pool, tmp_path):
-    words = ("fix", pool, "--tests", "errors,spike", "--load", "3", "-v", "2", *QUICK)
+    words = ("fix", pool, *TWO_FIXES, "-v", "2")
     result = as_json(*words)
     best, other = sorted(result["fixes"], key=lambda fix: fix["key"] != result["best"])
     text = flat(piped(*words, "--fix", other["key"], "--patch", tmp_path / "fix.patch"))

@@ -111,9 +111,10 @@ def test_a_schedule_that_is_long_or_not_minimal_comes_with_advice(monkeypatch, l
     assert "For a shorter one" not in piped(*words)
     monkeypatch.setattr(*limit)
     found = distviz.hunt("two_phase_commit", {"duration_s": 1, "faulty": "forgets_too_early"}, stop_at_first=True, jobs=1)
-    assert f"\n{key}: {sentence}" in piped(*words)
+    printed = piped(*words)
+    assert f"\n{key}: {sentence}" in printed
     for text, remedy in (
-        (piped(*words), "do not stop at the first failing seed"),
+        (printed, "do not stop at the first failing seed"),
         (flat(shown(*words)), "do not stop at the first failing seed"),
         (repr(found), "do not stop at the first failing seed"),
         (piped(*words[:-1], "--first-seed", found.failing_seed, "--seeds", 1), "hunt over more seeds"),

@@ -29,6 +29,7 @@ def run(tmp_path, monkeypatch):
     return run
 
 
+@pytest.mark.soak_except("distviz stress shop.yaml --tests deploy")
 @pytest.mark.parametrize("command", EXAMPLES)
 def test_the_shown_output_is_that_of_the_shown_command(run, command):
     done = run(command)

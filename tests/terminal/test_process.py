@@ -6,11 +6,14 @@ import re
 import signal
 import subprocess
 import sys
+import tempfile
+import webbrowser
 from pathlib import Path
 
 import psutil
 import pytest
 
+from tests.terminal import screens
 from tests.terminal.processes import read, run, start
 
 pytestmark = pytest.mark.proof
@@ -23,6 +26,7 @@ def test_a_pipe_needs_no_rich_and_list_needs_no_system():
     assert "paxos-duel" in listed.out and not re.search(r" (numpy|pydantic|simulator\.systems\.\w+)\n", listed.err)
 
 
+@pytest.mark.soak_except("terminal", "json")
 @pytest.mark.parametrize(
     ("words", "terminal"),
     [
@@ -76,10 +80,21 @@ def test_a_closed_pipe_gives_no_traceback():
     assert process.communicate()[1] == b"" and process.returncode == 141
 
 
+def test_open_gives_the_browser_a_file_and_leaves_the_output_alone(tmp_path):
+    words = ("simulate", "paxos-duel")
+    browser = tmp_path / "browser"
+    browser.write_text(f"#!{sys.executable}\nimport sys\nopen({str(tmp_path / 'opened')!r}, 'w').write(sys.argv[1])\n")
+    browser.chmod(0o700)
+    result = run(*words, "--open", BROWSER=str(browser), TMPDIR=str(tmp_path))
+    assert result.code == 0, result.err
+    page = Path(re.fullmatch(r"Opening (.*) in the browser\.\n", result.err)[1])
+    assert (tmp_path / "opened").read_text() == page.as_uri() and page.read_text(encoding="utf-8").lstrip().lower().startswith("<!doctype")
+    assert result.out == screens.piped(*words)
+
+
 @pytest.mark.parametrize(
     "words",
     [
-        ("simulate", "paxos-duel"),
         ("hunt", "paxos-bug", "--seeds", "40", "--jobs", "1"),
         ("compare", "paxos-duel"),
         ("experiment", "mapreduce-word-count", "--vary", "network.loss=0,0.01", "--seeds", "2", "--jobs", "1"),
@@ -88,12 +103,10 @@ def test_a_closed_pipe_gives_no_traceback():
     ],
     ids=lambda words: words[0],
 )
-def test_open_gives_the_browser_a_file_and_leaves_the_output_alone(tmp_path, words):
-    browser = tmp_path / "browser"
-    browser.write_text(f"#!{sys.executable}\nimport sys\nopen({str(tmp_path / 'opened')!r}, 'w').write(sys.argv[1])\n")
-    browser.chmod(0o700)
-    result = run(*words, "--open", BROWSER=str(browser), TMPDIR=str(tmp_path))
-    assert result.code == 0, result.err
-    page = Path(re.fullmatch(r"Opening (.*) in the browser\.\n", result.err)[1])
-    assert (tmp_path / "opened").read_text() == page.as_uri() and page.read_text(encoding="utf-8").lstrip().lower().startswith("<!doctype")
-    assert result.out == run(*words).out
+def test_every_other_command_opens_a_file_too(tmp_path, monkeypatch, words):
+    opened = []
+    monkeypatch.setattr(webbrowser, "open", opened.append)
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    assert screens.piped(*words, "--open") == screens.piped(*words)
+    (page,) = tmp_path.rglob("*.html")
+    assert opened == [page.as_uri()] and page.read_text(encoding="utf-8").lstrip().lower().startswith("<!doctype")

@@ -49,6 +49,9 @@ def test_the_examples_cover_every_system():
 
 
 @pytest.mark.quick_rows("edge-everyday", "mapreduce-word-count", "paxos-bug", "commit-one-transaction")
+@pytest.mark.soak_except(
+    "edge-everyday", "mapreduce-word-count", "paxos-bug", "commit-one-transaction", "calm", "log-first-records", "raft-first-election"
+)
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_figures_match_the_json_and_fit_a_narrow_terminal(key):
     summary, text = as_json("simulate", key), shown("simulate", key)

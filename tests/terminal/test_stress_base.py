@@ -22,6 +22,8 @@ from tests.studies.edit.comparing import SHOP, write_log
 from tests.studies.edit.sarif_files import read_results
 from tests.terminal.processes import ROOT
 
+pytestmark = pytest.mark.slow
+
 HARMFUL = SHOP.replace("10s;", "100ms;")
 QUICK = "--tests none,crash --seeds 3 --fault-duration 15 --jobs 1"
 BOTH = "--proxy-config new.conf --base old.conf"
@@ -149,7 +151,6 @@ def test_sarif_names_the_target_of_a_link_and_a_shared_include_is_reported():
     assert "sites-enabled/shop" in read_json("--proxy-config etc/nginx/nginx.conf --base etc/nginx/old.conf")["warnings"][0]
 
 
-@pytest.mark.slow
 def test_python_gives_the_json_of_the_command_on_any_number_of_cores():
     found = distviz.stress_edit("new.conf", Path("old.conf"), ["none", "crash"], log="access.csv", seeds=3, fault_s=15, jobs=2)
     assert found.summary == read_json(f"{BOTH} --recording access.csv")
@@ -163,6 +164,7 @@ def test_python_gives_the_json_of_the_command_on_any_number_of_cores():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1-nginx/conf.d/shop.conf")
 @pytest.mark.parametrize(("number", "path"), [(0, "nginx.conf"), (1, "nginx/conf.d/shop.conf")])
 def test_the_recipes_of_the_guide(number, path):
     recipe = re.findall(r"```sh\n(.*?)```", (ROOT / "docs/guides/pull-requests.md").read_text(), re.S)[number]
