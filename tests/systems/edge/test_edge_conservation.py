@@ -72,7 +72,7 @@ def check_seed(seed):
 def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
     runs = [check_seed(seed) for seed in some]
     seen = {cause for found in runs for cause in (*DROP_CAUSES, "lost") if found.get(cause)}
-    assert len(seen) == len(DROP_CAUSES) + 1 if len(some) > 50 else len(seen) >= 3
+    assert seen == {*DROP_CAUSES, "lost"}
 
 
 @pytest.mark.proof_rows("raw-or-means", "update-in-waves")
