@@ -54,7 +54,7 @@ def test_streamed_export_matches_document_and_round_trips(visitor, client_of, mo
 
 @pytest.mark.proof
 def test_a_long_recording_takes_little_more_memory_than_its_arrays(visitor, tmp_path):
-    rows, who = 400_000, who_of(visitor)
+    rows, who = 1_000_000, who_of(visitor)
     run = replay(who, rows)
     tracemalloc.start()
     try:
