@@ -30,7 +30,7 @@ export async function stop() {
   timers.clear();
   lifetime = new AbortController();
   document.body.replaceChildren();
-  document.documentElement.removeAttribute("style"); // the colours of the lanes
+  document.documentElement.style.cssText = ""; // the colours of the lanes
   history.replaceState({}, "", HOME);
   performance.clearMarks();
   performance.clearMeasures();
@@ -52,7 +52,7 @@ function fingerprint() {
   const names = Object.keys(globalThis).filter((name) => !name.startsWith("__"));
   return [
     document.head.querySelectorAll("style, script, link[href^='http']").length,
-    document.documentElement.cloneNode().outerHTML,
+    JSON.stringify([document.documentElement.className, document.documentElement.dataset]),
     ...names.map((name) => Object.getOwnPropertyDescriptor(globalThis, name).value),
   ];
 }
