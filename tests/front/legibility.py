@@ -10,9 +10,7 @@ MEASURE = """() => {
     if (this.canvas.closest(".lane-canvas")) window.drawn.set(`${size.toFixed(1)} px: ${text}`, size);
     return draw.call(this, text, ...place);
   };
-  document.dispatchEvent(new Event("distviz:theme")); // repaints every layer
 }"""
-"""For a stage that is open. An init script would cost a new browser context."""
 
 
 def apart(a, b):

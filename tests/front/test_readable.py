@@ -27,9 +27,9 @@ OPEN = {"b11": {"state": "working", "since_ns": 5}, "b12": {"state": "preparing"
 @pytest.mark.parametrize("stage", STAGES)
 def test_canvas_text_meets_minimum_font_size(page, site, stage, size):
     page.set_viewport_size({"width": size[0], "height": size[1]})
+    page.add_init_script(f"({MEASURE})()")
     STAGES[stage]().open(page, site, t_ns=1_000_000_000)
     expect(page.locator("caption").first).to_be_attached()
-    page.evaluate(MEASURE)
     page.wait_for_function("() => window.drawn.size > 0")
     assert page.evaluate(f"() => [...window.drawn].filter(([, size]) => size < {LEAST_PX - 0.05}).map(([text]) => text)") == []
 

@@ -227,9 +227,8 @@ def test_every_client_fault_appears_in_node_table_and_on_card(page, site):
 @pytest.mark.soak_except("phone")
 @pytest.mark.parametrize("size", [(390, 844), (1440, 900)], ids=["phone", "desk"])
 def test_federation_meets_minimum_font_size(page, site, size):
+    page.add_init_script(f"({MEASURE})()")
     opened(page, site, federation(**ATTACK), size=size)
-    page.evaluate(MEASURE)
-    page.wait_for_function("() => window.drawn.size > 0")
     drawn = dict(page.evaluate("() => [...window.drawn]"))
     assert min(drawn.values()) >= LEAST_PX - 0.05
     assert {"attack", "Accuracy by round", "Accuracy by digit"} <= {text.partition(": ")[2] for text in drawn}
