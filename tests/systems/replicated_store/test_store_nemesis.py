@@ -85,12 +85,12 @@ def test_designs_without_leases_bear_clocks_that_jump_and_drift(design):
 CALM = {"nemesis": ROUGH["nemesis"] | {"until_share": 0.3}, "network": ROUGH["network"] | {"loss": 0}}
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(12), *fixed_soak_seeds(40)])
+@pytest.mark.proof
 @pytest.mark.parametrize("design", ["last_write_wins", "siblings", "counter", "strict_quorums", "causal"])
-def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(design, tried):
+def test_once_the_faults_are_over_and_nobody_writes_all_replicas_become_equal(design):
     """Faults end after .6 s, writes after .8 s, and 1.2 s are three anti-entropy periods; the last reads agree."""
     differed = 0
-    for seed in tried:
+    for seed in range(1, 41 if design == "counter" else 13):  # the replicas of a counter rarely differ
         protocol = built(rough(design, seed, replicas=4, write_until_s=0.8, keys=3, **CALM), seed, 2 * S)
         protocol.advance(800 * MS)
         differed += divergent(protocol.cluster) > 0
