@@ -265,13 +265,6 @@ def test_a_row_of_the_log_leads_to_its_moment(stage):
 
 
 @pytest.mark.proof
-def test_help_lists_the_keys(stage):
-    page, _ = stage()
-    page.keyboard.press("?")
-    expect(page.get_by_role("dialog", name="Help")).to_contain_text("Crash (selected node)")
-
-
-@pytest.mark.proof
 def test_whoever_may_not_act_is_told_why(stage):
     fake = FakeStage([("", PLAIN)], can_act=False)
     page, fake = stage(fake)

@@ -56,6 +56,7 @@ def test_charts_appear_only_on_their_tab(stage):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1440-True", "900-False")
 @pytest.mark.parametrize(("width", "shared"), [(1440, True), (900, False), (390, False)])
 def test_title_and_tabs_share_a_row_on_wide_screens(stage, width, shared):
     page = stage(width, 844)

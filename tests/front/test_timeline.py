@@ -188,9 +188,10 @@ def test_flags_cover_neither_the_playhead_nor_the_track(page, site):
     assert not page.evaluate("([x, y]) => document.elementFromPoint(x, y).matches('.timeline-flag')", point)
 
 
-def test_help_lists_zoom_keys(stage):
+def test_help_lists_action_and_zoom_keys(stage):
     page = stage()
     page.keyboard.press("?")
+    expect(page.get_by_role("dialog", name="Help")).to_contain_text("Crash (selected node)")
     keys = page.locator(".help-keys")
     for words in ("MZoom in on the timeline", "Shift+MZoom out of the timeline", "0Timeline: show the whole run"):
         expect(keys).to_contain_text(words)
