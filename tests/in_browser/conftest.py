@@ -1,12 +1,15 @@
 """An interactive site in a subfolder of a plain file server, and a page that fails its test on an error or a request to another host."""
 
+from contextlib import nullcontext
+
 import pytest
 
 from tests.conftest import PATIENCE_MS
+from tests.in_browser.host import hosted
 from tests.in_browser.pyodide import require_runtime
-from tests.lessons.exported import served
 
-SCENARIOS = ("raft-first-election", "one-slow-server")
+SCENARIOS = ("raft-first-election", "one-slow-server", "architecture-cold-starts", "store-causal")
+"""The playground of the lesson uses the form of the last one."""
 SERVER = "https://distviz.example/"
 """Only linked to, never requested."""
 
@@ -17,15 +20,27 @@ def site_folder(tmp_path_factory):
 
     require_runtime()
     folder = tmp_path_factory.mktemp("host") / "lab"
-    Site(folder, SERVER, interactive=True).write([], SCENARIOS, lambda _done, _total: None)
+    Site(folder, SERVER, lessons=["basics"], interactive=True).write([], SCENARIOS, lambda _done, _total: None)
     return folder
 
 
 @pytest.fixture(scope="session")
-def site(site_folder):
+def host(site_folder):
+    with hosted(site_folder) as running:
+        yield running
+
+
+@pytest.fixture(scope="session")
+def site(host):
     """The URL of the English pages, with a final slash."""
-    with served(site_folder.parent) as url:
-        yield f"{url}lab/en/"
+    return f"{host.url}en/"
+
+
+@pytest.fixture(params=["native", pytest.param("pyodide", marks=pytest.mark.soak)])
+def either_engine(request, host):
+    """For a test of a page rather than of the engine: the proofs give it the native engine (host.py), and the soak Pyodide."""
+    with host.native_engine() if request.param == "native" else nullcontext():
+        yield
 
 
 @pytest.fixture

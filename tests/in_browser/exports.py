@@ -7,6 +7,7 @@ from tests.in_browser.server import after_actions
 
 CRASH = {"at_ns": 1_000_000_000, "kind": "crash", "target": "server-0"}
 JOURNALS = {"raft": [CRASH], "load_balancer": [CRASH], "architecture": []}
+DURATIONS_S = {"raft": 2, "load_balancer": 2, "architecture": 0.5}
 
 
 def list_paths(run_id):
@@ -18,7 +19,7 @@ def list_paths(run_id):
 
 
 def run_on(side, system):
-    document = {"format": "distviz-scenario/1", "system": system, "title": "Größe", "duration_s": 2}
+    document = {"format": "distviz-scenario/1", "system": system, "title": "Größe", "duration_s": DURATIONS_S[system]}
     return after_actions(side, side.ask("POST", "runs/", {"document": document}), JOURNALS[system])
 
 

@@ -1,5 +1,11 @@
 """The verdict of a study, from the browser's engine and from the local runner."""
 
+import csv
+import io
+import re
+
+import pytest
+
 from simulator.browser_engine.studies.computation import LIMITS
 from simulator.python_api.job import Job
 from simulator.python_api.studies import run_job
@@ -34,3 +40,15 @@ def compute_locally(case):
     job = Job(kind, document, request, {})
     job.study = kind(document, kind.make_plan(document, request, {}, LIMITS))
     return show(run_job(job, jobs=1))
+
+
+def assert_same_cells(text, expected):
+    """Compares two CSV files. The logarithms behind a percentile may differ in the last digit between platforms."""
+
+    def read_field(field):
+        return float(field) if re.fullmatch(r"[\d.]+(e-\d+)?", field) else field
+
+    def read_fields(table):
+        return [read_field(field) for line in csv.reader(io.StringIO(table)) for field in line]
+
+    assert read_fields(text) == pytest.approx(read_fields(expected), rel=1e-9)

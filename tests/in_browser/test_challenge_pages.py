@@ -9,7 +9,7 @@ from tests.in_browser.exports import file_of
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
 
-pytestmark = [pytest.mark.proof, pytest.mark.browser]
+pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]
 
 
 def downloaded(page, label):

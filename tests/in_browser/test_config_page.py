@@ -92,6 +92,7 @@ def test_a_dropped_file_and_log_get_a_verdict_and_are_sent_nowhere(reader, site_
     assert sockets == []
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_the_editor_replaces_a_running_engine_and_keeps_its_own_for_a_stress_test(reader):
     reader.add_init_script(COUNT_STARTS)
     reader.goto("home.html")
@@ -108,6 +109,7 @@ def test_the_editor_replaces_a_running_engine_and_keeps_its_own_for_a_stress_tes
     assert [entry for entry, _is_restored in reader.evaluate("starts")] == ["browser_engine", "editor"]
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_a_second_worker_computes_cells_once_the_first_table_is_done(reader):
     reader.add_init_script(WATCH_ASSISTANT)
     reader.goto("editor.html")
@@ -120,6 +122,7 @@ def test_a_second_worker_computes_cells_once_the_first_table_is_done(reader):
     assert reader.evaluate("heard.map((kinds) => kinds.includes('failed'))") == [False, False]
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_a_sample_waits_for_retry_after_a_failed_download(reader):
     reader.route("**/engine/editor-libraries.*", lambda route: route.fulfill(status=404))
     reader.goto("../zh-hans/editor.html")

@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 
 from tests.conftest import PATIENCE_MS
 from tests.in_browser import firefox
+from tests.in_browser.example_links import link_with
+from tests.in_browser.exports import run_on
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
 
@@ -77,12 +79,16 @@ def assert_failure(page, sentence):
 def test_firefox_gives_the_native_digests_from_a_cold_start_and_from_a_snapshot(site):
     with firefox.opened() as page:
         page.add_init_script(RECORD_STARTS)
-        for url, restored in ((RAFT, False), ("scenario-one-slow-server.html?t=5", True)):
-            open_stage(page, site + url)
-            run = firefox.act(page, "crash server-1")
-            assert page.evaluate(DIGEST, run) == Worker().watch(run)[0]["digest"]
-            assert page.evaluate("window.restored") == [restored]
-            page.evaluate(SNAPSHOT_KEY)
+        open_stage(page, site + RAFT)
+        run = firefox.act(page, "crash server-1")
+        assert page.evaluate(DIGEST, run) == Worker().watch(run)[0]["digest"]
+        assert page.evaluate("window.restored") == [False]
+        page.evaluate(SNAPSHOT_KEY)
+
+        run = run_on(Worker(), "load_balancer")  # needs NumPy and a compiled kernel
+        open_stage(page, f"{site}run.html#run={run}")
+        assert page.evaluate(DIGEST, run) == Worker().watch(run)[0]["digest"]
+        assert page.evaluate("window.restored") == [True]
 
 
 def test_later_pages_use_the_cache_and_replace_what_is_old_or_damaged(reader, wasm):
@@ -108,13 +114,14 @@ def test_later_pages_use_the_cache_and_replace_what_is_old_or_damaged(reader, wa
     assert (downloads(reader), reader.evaluate("restored")) == ([wasm.name], [True, False])
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_a_failed_download_is_explained_playback_goes_on_and_retry_works(reader, wasm):
-    content, pattern = wasm.read_bytes(), f"**/{wasm.name}"
+    content, pattern = reader.request.get(f"../engine/{wasm.name}").body(), f"**/{wasm.name}"
     open_stage(reader)
     for respond, sentence in (
         (lambda route: route.fulfill(status=404), f"HTTP 404 for {wasm.name}"),
         (lambda route: route.abort(), "Check your connection"),
-        (lambda route: route.fulfill(body=content[:1000]), "incomplete or damaged"),
+        (lambda route: route.fulfill(body=content[:20]), "incomplete or damaged"),
         (lambda route: route.fulfill(body=content[:-8] + bytes(8)), "incomplete or damaged"),
     ):
         reader.route(pattern, respond)
@@ -126,8 +133,10 @@ def test_a_failed_download_is_explained_playback_goes_on_and_retry_works(reader,
     reader.get_by_role("button", name="Play", exact=True).click()
     expect(timeline).not_to_have_attribute("aria-valuetext", before)
     reader.get_by_role("button", name="Pause", exact=True).click()
+    reader.route(pattern, lambda _route: None)  # the download waits until this route is removed
     reader.get_by_role("button", name="Retry").click()
     expect(reader.locator(".engine-notice").get_by_role("progressbar")).to_be_visible()
+    reader.unroute(pattern)
     expect(reader.locator(".engine-notice")).to_be_empty()
     assert_native_branch(reader)
 
@@ -139,7 +148,8 @@ def test_the_engine_starts_without_storage_and_hashing_from_a_host_that_decompre
     for file in (wasm, *wasm.parent.glob("worker.*"), *wasm.parent.glob("distviz-raft.*")):
         reader.route(f"**/{file.name}", lambda route, _request, file=file: route.fulfill(body=decompress(file.read_bytes())))
     open_stage(reader)
-    assert_native_branch(reader)
+    run = link_with(1)
+    assert reader.evaluate(DIGEST, run) == Worker().watch(run)[0]["digest"]
 
 
 def test_a_worker_that_cannot_run_is_explained(reader):

@@ -10,31 +10,17 @@ from simulator.inputs.documents import checked_journal
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.home import home
 from simulator.scenarios.play import prepare
-from simulator.web.course.site import Site
-from tests.in_browser.pyodide import require_runtime
 from tests.in_browser.stage import act, linked_id
 from tests.lessons.exported import served
 
-pytestmark = pytest.mark.proof
-RAFT, TRAFFIC, DIAGRAM = "raft-first-election", "one-slow-server", "architecture-cold-starts"
-BORROWED = "store-causal"
-"""The lesson's playground uses its form."""
+pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]
+RAFT, DIAGRAM = "raft-first-election", "architecture-cold-starts"
 DIGESTS = """async (id) => {
   const { ask } = await import("../static/distviz/lib/rest.js");
   const made = await ask("GET", `/api/runs/${id}/`);
   await ask("GET", `/api/${made.runs ? "comparisons" : "runs"}/${id}/report/`);
   return Promise.all((made.runs ?? [made]).map(async (run) => (await ask("GET", `/api/runs/${run.id}/`)).summary.digest));
 }"""
-
-
-@pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    """Also has a lesson and an architecture."""
-    require_runtime()
-    host = tmp_path_factory.mktemp("pages")
-    Site(host / "lab", lessons=["basics"], interactive=True).write([], [RAFT, TRAFFIC, DIAGRAM, BORROWED], lambda _done, _total: None)
-    with served(host) as url:
-        yield f"{url}lab/en/"
 
 
 def native_digest(document, journal=()):

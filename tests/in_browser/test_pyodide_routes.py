@@ -5,9 +5,9 @@ import pytest
 from simulator.scenarios.challenges.library import builtin_challenge
 from simulator.studies.stress.api_requests import StressSource
 from tests.in_browser import native, pyodide
-from tests.in_browser.attempts import FILES, attempted, verdict
+from tests.in_browser.attempts import FILES, attempted, choose_shortest, verdict
 from tests.in_browser.exports import JOURNALS, list_paths, run_on
-from tests.in_browser.studies import compute_in_browser, compute_locally
+from tests.in_browser.studies import assert_same_cells, compute_in_browser, compute_locally
 
 pytestmark = pytest.mark.proof
 
@@ -31,6 +31,7 @@ def worker():
         yield Requests(engine)
 
 
+@pytest.mark.soak_except(*choose_shortest())
 @pytest.mark.parametrize("key", FILES)
 def test_the_solution_passes(worker, key):
     solution = builtin_challenge(key).solution
@@ -45,14 +46,14 @@ def test_every_reply_about_a_run_has_the_native_bytes(worker, system):
         assert (head, content.split(b"\n")) == (native_head, expected.split(b"\n")), path
 
 
-def test_a_stress_test_gets_the_packages_that_it_imports():
+def test_a_stress_test_gets_the_packages_that_it_imports_and_has_the_native_numbers():
     with pyodide.Worker() as engine:
-        worker = Requests(engine)
-        test = worker.ask("POST", "stress-tests/", StressSource.example)
-        while test["state"] == "running":
-            test = worker.ask("POST", f"stress-tests/{test['id']}/advance/")
-        assert (test["state"], test["error"]) == ("done", None)
-        assert b"<svg" in worker.ask("GET", f"stress-tests/{test['id']}/report.html")
+        worker, tables = Requests(engine), []
+        for side in (worker, native.Worker()):
+            test = native.finish(side, side.ask("POST", "stress-tests/", StressSource.example))
+            tables.append(side.ask("GET", f"stress-tests/{test['id']}/results.csv").decode())
+            assert b"<svg" in side.ask("GET", f"stress-tests/{test['id']}/report.html")
+        assert_same_cells(*tables)
         assert "study-stress" in engine.systems and not {"study-fix", "study-hunt"} & set(engine.systems)
 
 

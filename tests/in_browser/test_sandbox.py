@@ -100,6 +100,7 @@ def test_only_limited_messages_leave_the_sandbox(evaluate):
     assert evaluate(FIRST_REPLY, [late_snapshot, None, True]) == "message"
 
 
+@pytest.mark.soak_except("chromium")
 def test_python_reaches_neither_the_site_nor_the_next_program(evaluate, site, probed):
     later = TRACES + echo_with("pass")
     assert evaluate(OUTPUTS, [f"URL = '{site}probe-python'{INTRUDER}{later}", later]) == [

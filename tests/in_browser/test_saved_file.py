@@ -1,7 +1,9 @@
 """An interactive HTML file, opened from a disk: it branches with the native digests and requests nothing."""
 
 import re
+from base64 import b64decode
 from contextlib import contextmanager
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
@@ -22,7 +24,7 @@ pytestmark = pytest.mark.proof
 def raft_file(tmp_path_factory):
     require_runtime()
     path = tmp_path_factory.mktemp("files") / "选举 1.html"
-    distviz.simulate("raft-first-election").save(path, interactive=True)
+    distviz.simulate("raft", {"duration_s": 4}).save(path, interactive=True)
     return path
 
 
@@ -71,6 +73,7 @@ def test_a_branch_has_results_explanations_and_an_address_in_both_languages(brow
         expect(page.locator(".branch-chip")).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_firefox_branches_and_undoes(raft_file):
     with firefox.opened() as page:
         page.goto(f"{raft_file.as_uri()}?t=1")
@@ -83,6 +86,7 @@ def test_firefox_branches_and_undoes(raft_file):
         page.wait_for_function("() => !location.hash && !document.querySelector('.branch-chip')")
 
 
+@pytest.mark.soak
 def test_a_system_that_needs_numpy_branches(browser, tmp_path):
     require_runtime()
     distviz.simulate("load_balancer", {"duration_s": 3}).save(tmp_path / "run.html", interactive=True)
@@ -106,16 +110,37 @@ def test_a_file_that_was_cut_off_plays_and_says_why_it_cannot_branch(browser, ra
         expect(page.get_by_role("alert").filter(has_text="The simulator in this file is incomplete")).to_be_visible()
 
 
-def test_a_site_saves_a_branch_as_such_a_file(browser, reader, tmp_path):
+def save_branch(reader, path):
     reader.goto("scenario-raft-first-election.html?t=0.5")
     act(reader, "crash server-2")
     reader.get_by_role("button", name="Share", exact=True).click()
     reader.get_by_role("menuitem", name="file").first.click()
     with reader.expect_download() as download:
         reader.get_by_role("button", name="Save as an interactive HTML file").click()
-    download.value.save_as(tmp_path / "run.html")
+    download.value.save_as(path)
     reader.close()
+
+
+def read_engine(path):
+    """The engine's files in a saved file, by name."""
+    return {name: b64decode(content) for name, content in re.findall(r'data-engine="(.+?)">([^<]*)</script>', path.read_text())}
+
+
+def test_a_site_saves_a_branch_with_the_files_that_the_python_api_saves(browser, reader, host, raft_file, tmp_path):
+    with host.native_engine():
+        save_branch(reader, tmp_path / "run.html")
+        served = {Path(url).name: content for url, content in host.replaced.items() if url.endswith(".bin")}
+    saved = read_engine(tmp_path / "run.html")
+    assert saved.keys() == read_engine(raft_file).keys()
+    assert [name for name in saved if saved[name] != served.get(name)] == ["manifest.json"]
     with opened(browser, tmp_path / "run.html") as page:
-        assert [action.target for action in decoded(assert_branches(page, "crash server-0")).actions] == ["server-2", "server-0"]
+        expect(page.get_by_role("group", name="Current status")).to_contain_text("server-2")
         page.goto(f"{(tmp_path / 'run.html').as_uri()}#lang=zh-hans")
         expect(page.get_by_role("tab", name="结果")).to_be_visible()
+
+
+@pytest.mark.soak
+def test_a_file_that_a_site_has_saved_branches(browser, reader, tmp_path):
+    save_branch(reader, tmp_path / "run.html")
+    with opened(browser, tmp_path / "run.html") as page:
+        assert [action.target for action in decoded(assert_branches(page, "crash server-0")).actions] == ["server-2", "server-0"]

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, choose, linked_id
 
-pytestmark = pytest.mark.proof
+pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]
 
 RAFT = "scenario-raft-first-election.html"
 

@@ -74,6 +74,7 @@ def test_a_recording_is_shared_without_the_engine_and_is_no_work(reader):
     expect(reader.get_by_text("No runs yet")).to_be_visible()
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_work_goes_from_the_site_through_a_file_to_a_server_with_its_digests(reader, visitor):
     listing = reader.context.new_page()
     listing.goto("work.html")
@@ -108,6 +109,7 @@ def test_work_goes_from_the_site_through_a_file_to_a_server_with_its_digests(rea
     assert (progress["scenarios"], progress["challenges"]) == (PROGRESS["scenarios"], [])
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_a_diagram_is_one_row_with_its_last_edit_and_its_branches(reader):
     listing = reader.context.new_page()
     listing.goto("work.html")
@@ -188,6 +190,7 @@ def test_damaged_entries_another_sites_work_and_blocked_storage_are_reported(rea
     expect(reader.get_by_text("blocks the site's storage")).to_be_visible()
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_the_stage_reports_a_link_of_another_version_and_full_storage(reader):
     reader.goto("work.html")
     reader.evaluate(FILL_STORAGE)
@@ -199,6 +202,7 @@ def test_the_stage_reports_a_link_of_another_version_and_full_storage(reader):
     expect(reader.get_by_role("heading", name=MARKUP, level=1)).to_be_visible()
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_runs_that_only_share_a_title_have_their_own_rows(reader):
     def entry(seed: int, count: int) -> tuple[str, str]:
         card = {"system": "load_balancer", "config": {"servers": [{"count": count}]}, "duration_s": 1}

@@ -1,7 +1,5 @@
 """The stress test on an interactive site: from the home page and a stage to the numbers of an installed distviz."""
 
-import csv
-import io
 import re
 from pathlib import Path
 
@@ -13,13 +11,22 @@ from simulator.browser_engine.links import decoded
 from simulator.studies.stress.balancer.pool import describe_pool
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import linked_id
+from tests.in_browser.studies import assert_same_cells
 
-pytestmark = pytest.mark.proof
+pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]
 
 POOL = {"servers": 3, "rate_per_s": 10, "service_ms": 200}
 DIAGRAM = "architecture-cold-starts"
 VERDICT = ".stress-notes"
 """Only a finished stress test has them."""
+ONLY_FIRST_SLICE = """{
+  let slices = 0;
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (message) {
+    if (!message.text?.includes("/advance/") || ++slices === 1) post.call(this, message);
+  };
+}"""
+"""Keeps a stress test from finishing before it is cancelled."""
 
 
 def download(page, button):
@@ -31,24 +38,12 @@ def download(page, button):
     return Path(saved.value.path()).read_text(encoding="utf-8")
 
 
-def assert_same_cells(text, installed):
-    """The logarithms behind a percentile may differ in the last digit between platforms."""
-
-    def read_field(field):
-        return float(field) if re.fullmatch(r"[\d.]+(e-\d+)?", field) else field
-
-    def read_fields(table):
-        return [read_field(field) for line in csv.reader(io.StringIO(table)) for field in line]
-
-    assert read_fields(text) == pytest.approx(read_fields(installed.csv()), rel=1e-9)
-
-
 def test_a_pool_has_the_installed_numbers_and_a_cell_opens_on_the_stage(reader):
     reader.goto("home.html")
     for name, value in POOL.items():
         reader.locator(f"#pool-{name}").fill(str(value))
     reader.get_by_role("button", name="Run the stress test").click()
-    assert_same_cells(download(reader, "CSV"), distviz.stress(describe_pool(POOL), seeds=3, jobs=1))
+    assert_same_cells(download(reader, "CSV"), distviz.stress(describe_pool(POOL), seeds=3, jobs=1).csv())
     headline = reader.locator(".stress-verdict h2").text_content()
     assert "Least connections" in download(reader, "Report (HTML)")
 
@@ -66,10 +61,11 @@ def test_a_pool_has_the_installed_numbers_and_a_cell_opens_on_the_stage(reader):
 def test_the_link_of_a_diagram_has_the_installed_numbers(reader):
     request = {"tests": ["one_down"], "seeds": 2}
     reader.goto(Worker().ask("POST", "stress-tests/", {"scenario": DIAGRAM, **request})["url"])
-    assert_same_cells(download(reader, "CSV"), distviz.stress(DIAGRAM, **request, jobs=1))
+    assert_same_cells(download(reader, "CSV"), distviz.stress(DIAGRAM, **request, jobs=1).csv())
 
 
 def test_a_stage_starts_a_stress_test_that_can_be_cancelled(reader):
+    reader.add_init_script(ONLY_FIRST_SLICE)
     reader.goto("scenario-one-slow-server.html")
     reader.get_by_role("button", name="Stress test", exact=True).click()
     reader.get_by_role("button", name="Cancel").click()

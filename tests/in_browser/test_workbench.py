@@ -9,37 +9,25 @@ from playwright.sync_api import expect
 from simulator.browser_engine.links import decoded
 from tests.front.canvas import add, connect, drag, middle, part
 from tests.in_browser.native import Worker
-from tests.in_browser.pyodide import require_runtime
 from tests.in_browser.stage import linked_id
 from tests.in_browser.workbench import edited, setting, start
 from tests.in_browser.worker_messages import digest
-from tests.lessons.exported import served
 
-pytestmark = pytest.mark.proof
+pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]
 
-RECORDED = "architecture-pool-deadlock"
-
-
-@pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    from simulator.web.course.site import Site
-
-    require_runtime()
-    root = tmp_path_factory.mktemp("host")
-    Site(root / "lab", interactive=True).write([], [RECORDED], lambda _done, _total: None)
-    with served(root) as url:
-        yield f"{url}lab/en/"
+RECORDED = "architecture-cold-starts"
 
 
 def document(page):
     return decoded(linked_id(page)).document().document()
 
 
-def test_every_template_runs_with_the_native_digest(reader):
+@pytest.mark.parametrize("count", [2, pytest.param(6, marks=pytest.mark.soak)])
+def test_every_template_runs_with_the_native_digest(reader, count):
     start(reader, 2)
     templates = reader.locator(".workbench-start li button")
     expect(templates).to_have_count(6)
-    for index in range(6):
+    for index in range(count):
         run = edited(reader, templates.nth(index).click)
         assert digest(reader) == Worker().watch(run)[0]["digest"]
         reader.keyboard.press("Control+z")
