@@ -90,15 +90,10 @@ def turn_of(key: str) -> int:
     return [name for name, other in documents.items() if other.system == documents[key].system].index(key)
 
 
-def visit_builtin(key: str, *, with_branch: bool = True) -> Conversation:
+def visit_builtin(key: str) -> Conversation:
     """A system's scenarios take turns at the languages and the kinds of action."""
     document, turn = builtin()[key], turn_of(key)
-    language = LANGUAGES[turn % len(LANGUAGES)]
-    if with_branch:
-        return visit(document, varied_actions(document, turn), language)
-    talk = Conversation(document.system, language)
-    talk.run_scenario(document)
-    return talk
+    return visit(document, varied_actions(document, turn), LANGUAGES[turn % len(LANGUAGES)])
 
 
 def visit(document: ScenarioDocument, actions: Sequence[Action] = (), language: str = "en") -> Conversation:

@@ -66,6 +66,12 @@ def shipped():
     return {path: content for name in names for path, content in archives.unpack(decompress(bundle()[name])).items()}
 
 
+@pytest.fixture(scope="module")
+def python():
+    with Python() as started:
+        yield started
+
+
 def test_the_download_is_at_most_9_mb_for_a_protocol_and_14_mb_with_numpy():
     systems = json.loads(bundle()[MANIFEST])["systems"]
     assert len(systems) >= 12 and set(systems) <= set(system_keys())
@@ -89,13 +95,12 @@ def test_the_editor_downloads_at_most_16_mb_and_no_other_package_has_its_code():
     assert found == [f"{SITE_PACKAGES}/simulator/{contents.MANIFESTS_FOLDER}/__init__.py"]  # the placeholder that asks for its download
 
 
-def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_licences(shipped):
+def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_licences(shipped, python):
     paths = [path for path in shipped if re.search(r"\.pyc?$", path) and not re.search("__pycache__|__main__|/exercises/kit/", path)]
     names = [re.sub(rf"^({SITE_PACKAGES}|{STANDARD_LIBRARY})/|(/__init__)?\.pyc?$", "", path).replace("/", ".") for path in paths]
     assert {"argparse", "numpy.random", "simulator.browser_engine.entry", "simulator.systems.raft.server"} <= set(names)
-    with Python() as python:
-        assert python.run(IMPORT_ALL.format(names=sorted(names))) == ""
-        assert re.search("[一-鿿]", python.run(TRANSLATE_STUDY_TEXT))
+    assert python.run(IMPORT_ALL.format(names=sorted(names))) == ""
+    assert re.search("[一-鿿]", python.run(TRANSLATE_STUDY_TEXT))
     for local in (contents.ROOT, cache.folder()):
         assert [path for path, content in shipped.items() if str(local).encode() in content] == []
     index = bundle()["licences/README.txt"].decode()
@@ -104,10 +109,9 @@ def test_the_shipped_files_can_be_imported_name_no_local_path_and_have_their_lic
     assert [pin for pin in PINS if f"{pin.name} {pin.version}" not in index.lower()] == []
 
 
-def test_the_engine_renders_the_stress_report_as_an_installation_does(capsys):
+def test_the_engine_renders_the_stress_report_as_an_installation_does(capsys, python):
     exec(RENDER_STRESS_PAGE, {})
-    with Python() as python:
-        assert python.run(RENDER_STRESS_PAGE).strip() == capsys.readouterr().out.strip()
+    assert python.run(RENDER_STRESS_PAGE).strip() == capsys.readouterr().out.strip()
 
 
 def test_the_reduced_catalogue_translates_every_text_of_a_shipped_file(shipped):
@@ -156,6 +160,7 @@ def test_a_busy_worker_takes_messages_gets_missing_packages_and_reports_an_excep
         assert worker.installed == ["numpy"]
 
 
+@pytest.mark.soak_except("raft-raft-first-election", "architecture-architecture-lying-replica")
 @pytest.mark.parametrize(
     ("system", "scenario"),
     [("raft", "raft-first-election"), ("load_balancer", "one-slow-server"), ("architecture", "architecture-lying-replica")],

@@ -30,19 +30,10 @@ def edited(run_id, **fields):
     return f"{run_id.partition('.')[0]}.{urlsafe_b64encode(zlib.compress(content)).decode().rstrip('=')}"
 
 
-def choose_marks(key):
-    """The proofs have the shortest challenge with each kind of goal. test_pyodide_routes.py solves every challenge."""
-    if key in ("commit-bug", "paxos-duel"):
-        return []
-    shortest = {}
-    for other in sorted(FILES, key=lambda other: (FILES[other]["scenario"]["duration_s"], other)):
-        for goal in FILES[other]["goals"]:
-            shortest.setdefault(goal["kind"], other)
-    return [pytest.mark.proof if key in shortest.values() else pytest.mark.soak]
-
-
 @pytest.mark.slow
-@pytest.mark.parametrize("key", [pytest.param(key, marks=choose_marks(key)) for key in FILES])
+@pytest.mark.quick_rows("commit-bug", "paxos-duel")
+@pytest.mark.soak_except("commit-bug", "paxos-duel", "store-keep-a-doctor", "zone-loss")
+@pytest.mark.parametrize("key", FILES)
 def test_the_solution_passes_and_the_untouched_run_does_not_as_on_a_server(server, key):
     offer(key)
     for attempt, is_solution in ((Attempt(), False), (builtin_challenge(key).solution, True)):

@@ -144,6 +144,7 @@ def test_a_lack_of_memory_ends_the_session_with_a_reason(heard, monkeypatch):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("nginx", "envoy")
 @pytest.mark.parametrize("product", EDITS)
 def test_an_edit_of_a_sample_has_the_result_of_the_command(worker, product, tmp_path):
     base, old, new = EDITS[product]

@@ -14,6 +14,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.quick_rows("raft")
+@pytest.mark.soak_except("raft", "load_balancer")
 @pytest.mark.parametrize("system", JOURNALS)
 def test_every_file_has_the_bytes_that_a_server_sends(server, system, monkeypatch):
     worker = Worker()

@@ -7,10 +7,9 @@ import sys
 import pytest
 from django.utils import translation
 
-from simulator.browser_engine.runtime.contents import NUMPY_SYSTEMS
 from simulator.reports.language import catalogue
-from tests.builtin import ROOT, builtin
-from tests.in_browser.parity import SMALL, visit_builtin
+from tests.builtin import ROOT
+from tests.in_browser.parity import visit_builtin
 
 pytestmark = pytest.mark.slow
 
@@ -26,9 +25,10 @@ for message in json.load(sys.stdin):
 """
 
 
-@pytest.mark.quick_rows("multi-paxos-gap")
-@pytest.mark.parametrize("key", [*(key for key in SMALL if builtin()[key].system not in NUMPY_SYSTEMS), "resize-modulo"])
+@pytest.mark.quick_rows("commit-one-transaction")
+@pytest.mark.parametrize("key", ["commit-one-transaction", "resize-modulo"])
 def test_a_protocol_gives_the_same_replies_without_numpy_and_orjson(key):
+    """test_parity.py runs every protocol in a Pyodide that has neither."""
     _names, messages, replies = zip(*visit_builtin(key).exchanges, strict=True)
     done = subprocess.run([sys.executable, "-c", REPLAY], input=json.dumps(messages), capture_output=True, text=True, cwd=ROOT, check=False)
     assert (done.returncode, done.stderr) == (0, "")

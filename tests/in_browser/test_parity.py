@@ -1,7 +1,6 @@
 """Pyodide gives the native replies for a scenario of each system, and for options that no built-in scenario has."""
 
 import inspect
-from contextlib import nullcontext
 from math import nextafter
 
 import numpy as np
@@ -42,40 +41,49 @@ def numpy_worker():
         yield worker
 
 
+@pytest.fixture(scope="module")
+def plain_worker():
+    """The same without NumPy, which a protocol must not need."""
+    with Worker(numpy=False) as worker:
+        yield worker
+
+
 def test_every_system_has_a_small_scenario():
     assert sorted(builtin()[key].system for key in SMALL) == sorted(systems())
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", SMALL)
-def test_a_small_scenario_and_its_branch_give_the_native_replies(key):
-    with Worker(numpy=builtin()[key].system in NUMPY_SYSTEMS) as worker:
-        assert mismatches(visit_builtin(key), worker) == []
+def test_a_small_scenario_and_its_branch_give_the_native_replies(request, key):
+    worker = request.getfixturevalue("numpy_worker" if builtin()[key].system in NUMPY_SYSTEMS else "plain_worker")
+    assert mismatches(visit_builtin(key), worker) == []
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(
-    ("key", "files"),
-    [
-        ("calm", "requests.csv"),
-        ("architecture-three-layers", "messages.csv chrome-trace.json"),
-        ("store-eventual", "messages.csv history.json history.edn shiviz.log chrome-trace.json"),
-    ],
-    ids=["load_balancer", "architecture", "replicated_store"],
-)
-def test_the_exports_are_the_native_ones(numpy_worker, key, files):
-    talk = Conversation(builtin()[key].system)
-    run = talk.finish("run", talk.request("create", "runs/", {"document": lasting(key, 5).document()})["id"])
-    for file in ("document.json", "series.csv", *files.split()):
+def test_predicted_staleness_differs_only_by_rounding(numpy_worker):
+    talk = Conversation("replicated_store")
+    assert talk.run_scenario(lasting("store-pbs", 0.2))["summary"]["staleness"]["predicted"]
+    assert mismatches(talk, numpy_worker) == []
+
+
+@pytest.mark.proof
+def test_the_exports_of_a_history_are_the_native_ones(plain_worker):
+    """test_pyodide_routes.py has the exports of other systems."""
+    talk = Conversation("replicated_store")
+    run = talk.finish("run", talk.request("create", "runs/", {"document": lasting("store-eventual", 2).document()})["id"])
+    for file in ("document.json", "series.csv", "messages.csv", "history.json", "history.edn", "shiviz.log", "chrome-trace.json"):
         talk.request(file, f"runs/{run['id']}/{file}")
-    with nullcontext(numpy_worker) if talk.system in NUMPY_SYSTEMS else Worker(numpy=False) as worker:
-        assert mismatches(talk, worker) == []
+    assert mismatches(talk, plain_worker) == []
 
 
 @pytest.mark.proof
-def test_every_strategy_gives_the_native_replies(numpy_worker):
-    for strategy in [*({"name": name} for name in strategies()), *HASH_TABLES]:
-        assert mismatches(visit(with_config(lasting("calm", 3), {"strategy": strategy})), numpy_worker) == [], strategy
+@pytest.mark.soak_except("maglev", "nginx_hash-consistent", "haproxy_hash-True")
+@pytest.mark.parametrize(
+    "strategy", [*({"name": name} for name in strategies()), *HASH_TABLES], ids=lambda strategy: "-".join(map(str, strategy.values()))
+)
+def test_every_strategy_gives_the_native_replies(numpy_worker, strategy):
+    """The proofs have three that build tables. test_wasm_kernels.py compares the traces of all."""
+    assert mismatches(visit(with_config(lasting("calm", 3), {"strategy": strategy})), numpy_worker) == []
 
 
 @pytest.mark.proof

@@ -63,6 +63,7 @@ def in_subprocesses(folder, source, flags):
 
 
 @pytest.mark.quick_rows("build-echo-bugs")
+@pytest.mark.soak_except("build-echo-bugs", "build-txn-list-append-solutions", "build-pn-counter-bugs")
 @pytest.mark.parametrize("folder", ["solutions", "bugs"])
 @pytest.mark.parametrize("key", exercises())
 def test_a_program_of_the_kit_has_the_same_digest_and_report(key, folder, tmp_path):

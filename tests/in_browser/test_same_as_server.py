@@ -25,6 +25,7 @@ ONE_OF_EACH_SYSTEM = (
     "commit-one-transaction",
     "architecture-false-payments",
 )
+AMONG_THE_PROOFS = ("one-slow-server", "commit-one-transaction", "store-eventual")
 
 
 @pytest.fixture
@@ -74,10 +75,12 @@ def choose_kinds(key):
 
 
 @pytest.mark.parametrize(
-    ("select", "min_done"),
-    [pytest.param(choose_kinds, 1, id="in turn", marks=pytest.mark.proof), pytest.param(list_kinds, 6, id="all", marks=pytest.mark.soak)],
+    ("key", "select", "min_done"),
+    [
+        *(pytest.param(key, choose_kinds, 1, id=f"{key}-in turn", marks=pytest.mark.proof) for key in AMONG_THE_PROOFS),
+        *(pytest.param(key, list_kinds, 6, id=f"{key}-all", marks=pytest.mark.soak) for key in ONE_OF_EACH_SYSTEM),
+    ],
 )
-@pytest.mark.parametrize("key", ONE_OF_EACH_SYSTEM)
 def test_every_kind_of_action_has_the_same_outcome(server, key, select, min_done):
     document, outcomes = builtin_scenario(key), {}
     nodes = next(play.prepare(document).segments()).keyframe.get("nodes") or [{"id": "server-0", "role": "server"}]

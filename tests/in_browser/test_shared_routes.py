@@ -5,6 +5,7 @@ A new route needs no entry here: its cases are derived from its request's declar
 
 import json
 import re
+from collections import defaultdict
 from collections.abc import Iterator
 from importlib import import_module
 
@@ -136,9 +137,17 @@ def sort_keys(value: object) -> object:
     return [sort_keys(item) for item in value] if isinstance(value, list) else value
 
 
-@pytest.mark.parametrize("route", SHARED, ids=name_route)
-def test_both_sides_give_the_same_replies(route, sides):
-    found = list(compare_route(route, sides))
+def group_routes() -> dict[str, list[Route]]:
+    """The routes that only read share their subjects, which take most of the time. Each other route gets new ones."""
+    groups = defaultdict(list)
+    for route in SHARED:
+        groups[f"GET {route.path.partition('/')[0]}" if route.method == "GET" else name_route(route)].append(route)
+    return groups
+
+
+@pytest.mark.parametrize("group", group_routes())
+def test_both_sides_give_the_same_replies(group, sides):
+    found = [f"{name_route(route)}: {sentence}" for route in group_routes()[group] for sentence in compare_route(route, sides)]
     assert not found, "\n".join(found)
 
 

@@ -6,6 +6,7 @@ import pytest
 
 from simulator.engine.clock import S
 from tests.in_browser.pyodide import Python
+from tests.proof import single_seeds
 from tests.systems.architecture.diagrams import PROBED_ACTIONS, ROUGH, at_rate, chain, clients, fortress, pooled, probed, service, shop
 from tests.systems.load_balancer.twins import STRATEGIES, drawn_actions, drawn_options
 
@@ -49,11 +50,11 @@ def compare():
         yield check
 
 
+@pytest.mark.parametrize("seed", single_seeds(1, soak=3))
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
-def test_load_balancer_with_random_options_and_faults(compare, strategy):
-    for seed in range(2):
-        draw = random.Random(f"wasm {strategy} {seed}")
-        compare("load_balancer", drawn_options(draw, strategy), 3 * S, [action.document() for action in drawn_actions(draw, 3 * S, 8)])
+def test_load_balancer_with_random_options_and_faults(compare, strategy, seed):
+    draw = random.Random(f"wasm {strategy} {seed}")
+    compare("load_balancer", drawn_options(draw, strategy), 3 * S, [action.document() for action in drawn_actions(draw, 3 * S, 8)])
 
 
 @pytest.mark.parametrize("diagram", [shop, fortress, pooled])
