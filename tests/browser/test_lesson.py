@@ -51,7 +51,7 @@ def test_students_follow_branch_off_and_reconnect(page, others):
     curious, unlucky = others
     run = run_scenario(page, "Raft: figure 8 without the commit rule")
     wait_until_done(page, f"/api/runs/{run}/")
-    seek(page, 1)
+    seek(page, 2.2)
     choose_from(page, "Share", "Present to a class")
     code = page.locator(".lesson-large").inner_text()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
