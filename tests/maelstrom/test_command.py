@@ -13,6 +13,7 @@ from simulator.inputs.errors import InputError
 from simulator.programs.command import ProgramError
 from simulator.terminal import maelstrom_options
 from simulator.terminal.management.commands.maelstrom import Command
+from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import ECHO, GOSSIP, program
 from tests.terminal import processes
 
@@ -145,8 +146,8 @@ def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
 @pytest.mark.proof
 def test_hunt_says_when_no_fault_is_needed(tmp_path):
     words = ("--bin", program(tmp_path, "reply(echo=0)"), *SHORT, "--first-seed", "5", "--no-store")
-    result = processes.run("maelstrom", "hunt", *words)
-    assert result.code == 1 and "Invalid: the test failed" in result.out and "Seed 5 fails without any fault" in result.out
+    code, out = maelstrom("hunt", *words, "--jobs", "1")
+    assert code == 1 and "Invalid: the test failed" in out and "Seed 5 fails without any fault" in out
 
 
 @pytest.mark.parametrize("options", [{}, {"bin": "node", "go": "."}])
@@ -159,8 +160,7 @@ def test_exactly_one_program_is_needed(options):
 def test_hunt_fails_on_a_wrong_reply(tmp_path):
     node = program(tmp_path, "reply(**({'txn': body['txn']} if kind == 'txn' else {}))")
     words = ("-w", "txn-rw-register", "--consistency-models", "read-committed", "--node-count", "1", "--seeds", "2", "--store", tmp_path)
-    result = processes.run("maelstrom", "hunt", "--bin", node, *words)
-    assert result.code == 1
+    assert maelstrom("hunt", "--bin", node, *words, "--jobs", "1")[0] == 1
     assert json.loads((tmp_path / "latest/results.json").read_text())["wrong_replies"][0]["kind"] == "own_write_missed"
 
 

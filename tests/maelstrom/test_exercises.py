@@ -48,11 +48,11 @@ def kit(tmp_path_factory):
 def run(kit, monkeypatch):
     """Runs a page's command in the kit. Later flags replace earlier ones. The second run, which checks repeatability, is optional."""
 
-    def results(command, *flags, twice=False):
+    def results(command, *flags, logged=False, twice=False):
         distviz, maelstrom, *words = shlex.split(command)
         options = vars(Command().create_parser(distviz, maelstrom).parse_args([*words, *flags]))
         config, lines = program_flags.config_of(options, options["deterministic"]), []
-        logging = Logging(write=lines.append, sends=twice, receives=twice)
+        logging = Logging(write=lines.append, sends=logged, receives=logged)
         trial = Trial(maelstrom_options.command_of(options), config, options["seed"], logging=logging)
         recorded = run_test(trial) if twice else _run_once(trial, None)[0]
         return results_document(replay(recorded, with_trace=False), None) | {"log": lines}
@@ -78,9 +78,8 @@ def assert_meets_targets(results, check):
 @pytest.mark.parametrize("key", exercises())
 def test_the_solution_meets_the_targets_and_exchanges_the_messages_of_the_page(run, key):
     page = exercise_content.page(key)
-    results = run(page.checks[0].commands["python"], "--bin", page.bug.solution_file, "--seed", "1", twice=True)
+    results = run(page.checks[0].commands["python"], "--bin", page.bug.solution_file, "--seed", "1", logged=True)
     assert_meets_targets(results, page.checks[0])
-    assert results["repeatable"] is True
     messages = [json.loads(line.partition(" ")[2]) for line in results["log"]]
     seen = [shape(message["body"]) for message in messages if "c" in (message["src"][0], message["dest"][0])]
     shown = [shape(json.loads(body)) for request, reply, _meaning in page.messages for body in (request, reply)]
@@ -89,6 +88,15 @@ def test_the_solution_meets_the_targets_and_exchanges_the_messages_of_the_page(r
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("build-g-set")
+@pytest.mark.parametrize("key", exercises())
+def test_the_solution_is_repeatable(run, key):
+    page = exercise_content.page(key)
+    assert run(page.checks[0].commands["python"], "--bin", page.bug.solution_file, "--seed", "1", twice=True)["repeatable"] is True
+
+
+@pytest.mark.proof
+@pytest.mark.soak_except("build-g-set")
 @pytest.mark.parametrize("key", [key for key, exercise in exercises().items() if exercise.page.benchmarks])
 def test_the_solution_meets_the_benchmarks_in_a_short_run(run, key):
     page = exercise_content.page(key)

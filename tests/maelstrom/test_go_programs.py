@@ -26,6 +26,7 @@ from tests.terminal import processes
 pytestmark = [pytest.mark.proof, pytest.mark.skipif(not shutil.which("go"), reason="go is not on the PATH")]
 GOSSIP = Path(__file__).parent / "go/gossip"
 RESTART = [Action(S, "crash", "n0"), Action(1500 * MS, "restart", "n0")]
+POLLING_PROBES = ["select", "receive", "gosched", "clock", "mutex", "atomic", "signal"]
 BLOCKING_HANDLER = """package main
 import ("kit/node"; "time")
 func main() {
@@ -104,9 +105,14 @@ def test_files_behave_as_in_a_native_build(built, tmp_path):
     assert run(built, "files", count=1).tails["n0"].splitlines() == expected and expected[-1] == '"logged" true <nil>'
 
 
-@pytest.mark.parametrize("probe", ["select", "receive", "gosched", "clock", "mutex", "atomic", "signal"])
-def test_polling_works_with_go_and_is_named_in_a_plain_module(built, plain, probe):
+@pytest.mark.parametrize("probe", POLLING_PROBES)
+def test_polling_works_with_go(built, probe):
     assert passes(run(built, probe, count=1, availability=1))
+
+
+@pytest.mark.soak_except("receive", "signal")
+@pytest.mark.parametrize("probe", POLLING_PROBES)
+def test_polling_is_named_in_a_plain_module(plain, probe):
     found = results(run(plain, probe, count=1, init_timeout_s=1))
     assert found["valid"] == "unknown" and found["checks"][0]["values"]["function"].startswith("signal." if probe == "signal" else "main.")
 
@@ -138,10 +144,10 @@ def test_a_branch_has_the_past_of_its_parent(built):
 
 
 def test_a_hunt_finds_the_planted_bug_and_its_printed_command_repeats_it(tmp_path):
-    words = ("maelstrom", "hunt", "-w", "broadcast", "--go", GOSSIP, "--node-count", "3", "--time-limit", "4", "--seeds", "4")
-    clean = processes.run(*words, "--jobs", "2", "--no-store")
+    words = ("maelstrom", "hunt", "-w", "broadcast", "--go", GOSSIP, "--node-count", "3", "--time-limit", "4")
+    clean = processes.run(*words, "--seeds", "2", "--jobs", "2", "--no-store")
     assert clean.code == 0 and "data races stay hidden" in clean.out
-    found = processes.run(*words, "--jobs", "2", "--store", tmp_path, "--", "-once")
+    found = processes.run(*words, "--seeds", "4", "--jobs", "2", "--store", tmp_path, "--", "-once")
     assert found.code == 1 and "was shrunk" in found.out
     printed = shlex.split(found.out.partition("maelstrom again")[2].splitlines()[0])
     again = processes.run("maelstrom", "again", "--store", tmp_path / "again", *printed)

@@ -121,6 +121,7 @@ def test_a_clean_hunt_names_the_nodes_without_a_client():
 
 @pytest.mark.quick_rows("g-set")
 @pytest.mark.parametrize("workload", ["g-set", "lin-kv", "kafka"])
+@pytest.mark.soak_except("g-set", "kafka")
 def test_a_seed_repeats_from_its_actions(workload):
     for guided in seed_results(*prepared([*solution_words(workload), "--nemesis", "all", "--recovery-time", "5"]), range(1, 8)):
         with in_process():
@@ -130,6 +131,7 @@ def test_a_seed_repeats_from_its_actions(workload):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("workload", ["broadcast", "lin-kv", "kafka"])
+@pytest.mark.soak_except("broadcast")
 def test_real_processes_give_the_same_results(workload, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(KIT))
     trial, space = prepared(solution_words(workload))
@@ -138,7 +140,7 @@ def test_real_processes_give_the_same_results(workload, monkeypatch):
         assert (real.trial, real.inputs, real.results.document()) == (fast.trial, fast.inputs, fast.results.document())
 
 
-@pytest.mark.parametrize("count", [pytest.param(10, marks=pytest.mark.proof), pytest.param(50, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [pytest.param(4, marks=pytest.mark.proof), pytest.param(50, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("workload", SOLUTIONS)
 def test_a_correct_program_gets_no_failure_and_no_warning(workload, count):
     found = [*seed_results(*prepared(solution_words(workload)), range(1, count + 1))]

@@ -14,6 +14,8 @@ from simulator.programs.runner import run_test
 from tests.maelstrom.hosting import program, trial
 from tests.maelstrom.recorded_runs import forged
 
+pytestmark = pytest.mark.slow
+
 CONFIG = Config.model_validate({"nodes": tuple(f"n{number}" for number in range(25)), "network": {"latency_ms": 100}})
 SMALL, LARGE = Lag(0.3, 1.0, 4.0), Lag(5.0, 20.0, 90.0)
 

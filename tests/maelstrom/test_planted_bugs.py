@@ -1,4 +1,7 @@
-"""Each planted bug passes a test without faults, and fails a scripted test that its correct version passes."""
+"""Each planted bug passes a test without faults, and fails a scripted test that its correct version passes.
+
+This checks the catalogue rather than the product, so most rows run in the soak. test_hunts.py finds each of the bugs among the proofs.
+"""
 
 import pytest
 
@@ -23,6 +26,7 @@ def test_every_bug_has_one_witness() -> None:
 
 @pytest.mark.proof
 @each_bug
+@pytest.mark.soak_except("lease-counted-from-reply")
 def test_the_witness_rejects_only_the_planted_bug(bug: PlantedBug) -> None:
     witness = WITNESSES[bug.name]
     checks = _results(witness.trial(bug, correct=False))["checks"]
@@ -32,6 +36,7 @@ def test_the_witness_rejects_only_the_planted_bug(bug: PlantedBug) -> None:
 
 @pytest.mark.proof
 @each_bug
+@pytest.mark.soak_except("block-overrun")
 def test_the_planted_bug_passes_on_a_healthy_network(bug: PlantedBug) -> None:
     assert _results(Trial(bug.command(), bug.config(), seed=1))["valid"] == "yes"
 

@@ -17,6 +17,13 @@ needs_landlock = pytest.mark.skipif(not landlock.is_available(), reason="the sys
 
 OPTIONS = "-w echo --node-count 2 --time-limit 0.2 --rate 40 --recovery-time 0 --seed 1 --deterministic --no-store"
 BESIDE_SCRIPT = "open(os.path.dirname(os.path.realpath(__file__)) + '/notes', 'w')"
+CHANGES = {
+    "append": "open(path, 'a')",
+    "remove": "os.remove(path)",
+    "rename": "os.rename(path, 'taken')",
+    "link": "os.link(path, 'link')",
+    "create": "open(path + '.new', 'x')",
+}
 
 
 @pytest.fixture(autouse=True)
@@ -45,10 +52,9 @@ def read_files(root):
 
 
 @needs_landlock
+@pytest.mark.soak_except("append-project", "append-home", "append-other", "remove-project", "rename-home", "link-other", "create-home")
 @pytest.mark.parametrize("folder", ["project", "home", "other"])
-@pytest.mark.parametrize(
-    "statement", ["open(path, 'a')", "os.remove(path)", "os.rename(path, 'taken')", "os.link(path, 'link')", "open(path + '.new', 'x')"]
-)
+@pytest.mark.parametrize("statement", CHANGES.values(), ids=CHANGES)
 def test_an_absolute_path_can_be_read_but_not_changed(root, folder, statement):
     before = read_files(root)
     code, output = run(f"path = '{root / folder}/notes'; assert open(path).read() == 'mine'; {statement}")
