@@ -7,6 +7,7 @@ from io import StringIO
 import pytest
 from django.core.management import call_command
 
+from simulator.conformance import checks
 from simulator.terminal.command import CommandError
 from tests.conformance.lease_lock import CORRECT, SCENARIO, at_top, changed, on_write
 from tests.own_folder import example
@@ -32,6 +33,11 @@ def check(own, *words, out=None) -> tuple[int, str]:
     return 0, out.getvalue()
 
 
+def keep_checks(monkeypatch, *names):
+    """The command cannot select checks, and all of them take seconds."""
+    monkeypatch.setattr(checks, "CHECKS", [one for one in checks.CHECKS if one.name in names])
+
+
 @pytest.mark.proof
 def test_the_skeleton_and_the_manuals_example_pass_without_a_warning(own):
     printed = piped("new-system", "my-protocol", "--systems", own.path)
@@ -52,10 +58,10 @@ def test_the_generated_strategy_passes(own):
 def test_a_pipe_gets_the_verdict_then_a_line_for_each_finding(own):
     own.save("lease_lock.py", RANDOM)
     code, text = check(own)
-    verdict, finding, *checks = text.splitlines()
+    verdict, finding, *rows = text.splitlines()
     assert (code, verdict) == (1, "lease_lock failed: 1 failure.")
     assert finding.startswith(f"{own.path}/lease_lock.py:{RANDOM_LINE}: failure: random.random() is not controlled by the run's seed. Use ")
-    assert "check lease_lock runs: skipped (fix purity first)" in checks
+    assert "check lease_lock runs: skipped (fix purity first)" in rows
 
 
 def test_a_terminal_gets_the_verdict_the_source_line_and_a_table(own):
@@ -77,7 +83,8 @@ def test_json_has_the_file_the_line_and_the_seed(own):
 
 
 @pytest.mark.proof
-def test_the_suggested_hunt_finds_the_same_violation(own):
+def test_the_suggested_hunt_finds_the_same_violation(own, monkeypatch):
+    keep_checks(monkeypatch, "invariants")
     own.save("lease_lock.py", UNFENCED)
     code, text = check(own, "--seeds", "20")
     finding, command = next(pair for pair in zip(text.splitlines(), text.splitlines()[1:], strict=False) if ": failure: " in pair[0])
@@ -87,7 +94,8 @@ def test_the_suggested_hunt_finds_the_same_violation(own):
 
 
 @pytest.mark.proof
-def test_the_suggested_hunt_raises_the_same_exception(own):
+def test_the_suggested_hunt_raises_the_same_exception(own, monkeypatch):
+    keep_checks(monkeypatch, "faults")
     own.save("lease_lock.py", changed(on_write("assert m is not getattr(self, '_m', None), 'duplicate'", "self._m = m")))
     command = next(line for line in check(own, "--seeds", "1")[1].splitlines() if "reproduce: " in line)
     with pytest.raises((AssertionError, CommandError), match="duplicate"):
@@ -95,9 +103,10 @@ def test_the_suggested_hunt_raises_the_same_exception(own):
 
 
 @pytest.mark.proof
-def test_only_strict_fails_on_a_warning(own):
+def test_only_strict_fails_on_a_warning(own, monkeypatch):
+    keep_checks(monkeypatch, "documentation")
     own.save("lease_lock.py", changed({'("Gray and Cheriton 1989",)': "()"}))
-    assert [check(own, "--seeds", "2", *more)[0] for more in ([], ["--strict"])] == [0, 1]
+    assert [check(own, *more)[0] for more in ([], ["--strict"])] == [0, 1]
 
 
 @pytest.mark.proof

@@ -55,6 +55,7 @@ def warning(own, command: str) -> str:
     return text
 
 
+@pytest.mark.soak_except(*(f"{name}-simulate" for name in MISUSE), "state without checks-hunt", "destination-hunt")
 @both_commands
 @pytest.mark.parametrize("name", MISUSE)
 def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
@@ -63,15 +64,28 @@ def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
     assert sentence in refusal(own, command)
 
 
+def assign_reserved(name: str) -> str:
+    return f"self.{name} = self.{name}" if name in ("id", "options") else f"self.{name} = 0"  # the system reads those two
+
+
 @pytest.mark.proof
 @pytest.mark.parametrize("checks", [{}, UNCHECKED], ids=["checked", "unchecked"])
-def test_every_reserved_name_is_reported_by_every_command(own, checks):
+def test_every_reserved_name_is_found_at_its_line(own, checks):
     for name in (name for name in RESERVED if not checks or name not in SETTINGS):
-        line = f"self.{name} = self.{name}" if name in ("id", "options") else f"self.{name} = 0"  # the system reads those two
-        (finding,) = checked(own, changed(checks | in_begin(line)), "declarations").findings
-        assert finding.location.text == line
-        for text in (finding.message, *((refusal if checks else warning)(own, command) for command in COMMANDS)):
-            assert f"Storage.{name} is reserved by the engine" in text
+        (finding,) = checked(own, changed(checks | in_begin(assign_reserved(name))), "declarations").findings
+        assert finding.location.text == assign_reserved(name)
+        assert f"Storage.{name} is reserved by the engine" in finding.message
+
+
+@pytest.mark.proof
+@pytest.mark.soak_except("id", "skew_ns", "dice")
+@pytest.mark.parametrize("name", RESERVED)
+def test_a_reserved_name_is_reported_by_every_command(own, name):
+    """The proofs have a name that becomes a field, one that the engine lets a node assign, and one that is no slot."""
+    for checks, report in [({}, warning)] if name in SETTINGS else [({}, warning), (UNCHECKED, refusal)]:
+        own.save("lease_lock.py", changed(checks | in_begin(assign_reserved(name))))
+        for command in COMMANDS:
+            assert f"Storage.{name} is reserved by the engine" in report(own, command)
 
 
 @pytest.mark.proof

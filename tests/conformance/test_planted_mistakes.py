@@ -199,7 +199,7 @@ def test_every_check_has_a_planted_mistake():
 
 @pytest.mark.proof
 def test_the_correct_version_has_no_finding(own):
-    report = checked(own, CORRECT)
+    report = checked(own, CORRECT, seeds=12)
     assert [check.status for check in report.checks] == ["passed"] * len(CHECKS), repr(report)
     assert report.ok and report.verdict == "lease_lock passed."
 
