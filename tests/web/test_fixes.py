@@ -17,7 +17,6 @@ from simulator.runs.studies import stages
 from simulator.runs.studies.worker import open_for_work
 from simulator.studies.fix.search import conclusion
 from simulator.studies.stress.balancer.pool import describe_pool
-from simulator.systems.load_balancer.remedies.base import SERVERS
 from tests.studies.fix_searches import FILES
 from tests.web import stress
 from tests.web.every_route import addresses, read
@@ -103,13 +102,13 @@ def test_the_patch_applies_to_the_uploaded_file_and_gives_the_simulated_setup(vi
 
 
 def test_a_second_round_starts_from_the_patched_file(visitor, tmp_path: Path):
-    first = compute(visitor, import_nginx(visitor) | RETRIES)
+    first = compute(visitor, import_nginx(visitor))
     own, key = f"{FIXES}{first['id']}/", first["fix"]["fixes"][0]["key"]
     (file := tmp_path / "nginx.conf").write_bytes(NGINX)
     subprocess.run(["git", "apply"], input=upload(visitor, f"{own}patch/", NGINX, key=key).content, cwd=tmp_path, check=True)
     saved = post(visitor, f"{own}scenario/", {"key": key}).json()
     traffic = {"rate_per_s": 100, "service_ms": 50, "workers": 4}  # with guesses, the overload would be undecided
-    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3, "traffic": traffic} | lock_all_but(SERVERS))
+    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3, "traffic": traffic})
     address, fix = f"{FIXES}{second['id']}/patch/", second["fix"]["fixes"][-1]
     response = upload(visitor, address, file.read_bytes(), key=fix["key"])
     assert response.status_code == 200, response.content

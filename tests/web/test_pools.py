@@ -101,8 +101,7 @@ def test_the_recordings_of_all_pools_count_for_sharing_and_deletion(visitor, cli
 @pytest.mark.proof
 def test_one_patch_and_one_scenario_have_the_fixes_of_all_pools(visitor):
     key = created(visitor.post(CONFIG, {"file": file(write_sites(2))}))["key"]
-    traffic = {"rate_per_s": 20, "service_ms": 50, "workers": 4}
-    search = fixes.compute(visitor, {"scenario": key, "traffic": traffic} | fixes.lock_all_but("retries"))
+    search = fixes.compute(visitor, {"scenario": key, "traffic": {"rate_per_s": 20, "service_ms": 50, "workers": 4}})
     address = f"{fixes.FIXES}{search['id']}/"
     patch = visitor.post(f"{address}patch/", {"file": file(write_sites(2)), "key": "settings"})
     assert patch.status_code == 200, patch.content

@@ -25,8 +25,7 @@ def test_uploaded_manifests_are_tested_fixed_and_compared(visitor):
     test = stress.compute(visitor, {"scenario": scenario, "tests": ["deploy"]})
     assert test["stress"]["rollouts"]["own"]["is_safe"] is False
 
-    locks = ["strategy", "health_checks", "servers"]
-    search = fixes.compute(visitor, {"scenario": scenario, "tests": ["deploy"], "fault_s": None, "locks": locks})
+    search = fixes.compute(visitor, {"scenario": scenario, "tests": ["deploy"], "fault_s": None})
     patch = visitor.post(f"{fixes.FIXES}{search['id']}/patch/", {"file": file(SAMPLE.encode(), "shop.yaml"), "key": "settings"})
     assert search["fix"]["is_solved"] and b"+                seconds: 15" in patch.content
 
