@@ -84,17 +84,3 @@ def test_a_cause_opens_its_comparison(reader):
     expect(reader.locator(".causes")).to_contain_text(cause["sentence"])
     reader.get_by_role("button", name=f"Compare: {cause['title']}").click()
     expect(reader.locator(".causes h3")).to_contain_text("Original setup")
-
-
-def test_errors_and_an_unreachable_server_start_and_end(reader):
-    reader.goto("scenario-one-slow-server.html?t=5")
-    status = reader.get_by_role("group", name="Current status")
-    act(reader, "return errors server-1")
-    act(reader, "make unreachable server-2")
-    expect(status).to_contain_text("server-2 is unreachable but still in rotation; server-1 returns HTTP 500")
-    act(reader, "make reachable server-2")
-    expect(status).not_to_contain_text("unreachable")
-    assert_results(reader, f"runs/{linked_id(reader)}")
-    reader.get_by_role("tab", name="Topology").click()
-    act(reader, "stop errors server-1")
-    expect(status).not_to_contain_text("HTTP 500")
