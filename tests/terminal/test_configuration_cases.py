@@ -131,7 +131,7 @@ def test_9a_caddy_bridges_a_restart():
 
 
 def test_9b_envoy_gets_a_longer_route_timeout():
-    result, changed = run_fix("9b", "--seeds", "3")
+    result, changed = run_fix("9b")
     assert float(re.search(r"\+timeout: (\d+)s", "\n".join(changed))[1]) > 20 and result["is_solved"]
 
 

@@ -50,7 +50,7 @@ def test_each_rollout_of_several_is_named(run):
 
 def test_a_sleep_that_delays_a_restart_is_shown_as_the_alternative(run):
     probes = "readinessProbe: {httpGet: {port: http}, periodSeconds: 5}\nlivenessProbe: {httpGet: {port: http}}"
-    output = run("fix", write_manifests(container=probes, replicas=3), "--seeds", "2", "--jobs", "1")
+    output = run("fix", write_manifests(container=probes, replicas=3), "--jobs", "1")
     assert "only the alternative" in output.splitlines()[0]
     assert all(part in flat(output) for part in ("+ seconds: 15", "within 14 s", "--fix alternative"))
 
