@@ -83,6 +83,12 @@ def test_a_write_may_be_lost_if_even_its_own_node_lacks_it(reads, is_lost):
     assert ("may be lost" in complaint(workload("lin-kv").check(history))) == is_lost
 
 
+def test_a_write_may_be_lost_although_another_follows_the_read():
+    writes = [(0, "write", "0", value, None, start, start + 1) for value, start in ((1, 0), (2, 2), (3, 6))]
+    history = records(*writes[:2], (0, "read", "0", None, 1, 4, 5), writes[2])
+    assert "may be lost" in complaint(workload("lin-kv").check(history))
+
+
 def test_a_record_that_nobody_sent():
     found = [row for row in violations("kafka", Phantoms, None, 4) if row[1].model == "one_log"]
     for text, verdict, poll, history in found:

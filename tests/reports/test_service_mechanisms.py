@@ -21,7 +21,7 @@ def simulate(key: str, duration_s: float, actions: list[tuple] | None = None, **
     """The start of a built-in scenario. actions: (seconds, kind, target, factor if it has one), instead of its own."""
     raw = {name: value for name, value in library.builtin()[key].document().items() if name not in ("beats", "compare")}
     own = [action for action in raw.get("actions", ()) if action["at_ns"] < duration_s * S and actions is None]
-    journal = [Action(at_s * S, kind, target, {"factor": rest[0]} if rest else {}) for at_s, kind, target, *rest in actions or ()]
+    journal = [Action(round(at_s * S), kind, target, {"factor": rest[0]} if rest else {}) for at_s, kind, target, *rest in actions or ()]
     return record(parse(raw | {"duration_s": duration_s, "actions": own, "config": raw["config"] | config}), journal=journal)
 
 
@@ -64,6 +64,12 @@ def test_a_mechanism_that_did_nothing_is_not_named(key, duration_s, actions, sil
 
 def test_a_balancer_that_restarts_has_a_cold_cache():
     assert "cold_cache" in kinds(true_report(simulate("a-cache-in-front", 10, EMPTIED, **SMALL_CACHE)))
+
+
+def test_a_server_that_restarts_is_not_blamed_for_the_balancers_cold_cache():
+    actions = [(5.9, "crash", "server-0"), (5.9, "restart", "server-0"), *EMPTIED]
+    report = true_report(simulate("a-cache-in-front", 10, actions, **SMALL_CACHE))
+    assert [finding.from_ns for finding in report.findings if finding.kind == "cold_cache"] == [6 * S]
 
 
 def test_a_load_aware_strategy_sends_a_slow_server_less():

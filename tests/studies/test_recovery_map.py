@@ -5,6 +5,7 @@ import pytest
 from simulator.scenarios.document import parse
 from simulator.studies.question.recovery import Normal, _with_cause, recovery_row
 from simulator.studies.question.trials import Lab, situation
+from simulator.studies.question.wording import latency
 from simulator.systems.architecture.probe import Sample
 from tests.studies.questions import answer, report, scenario, service, single, storm, users
 
@@ -129,3 +130,15 @@ def test_retries_are_a_cause_only_above_a_fifth_of_the_requests(sent, retries, r
     now = before._replace(at_s=12, sent=500 + sent, retries=300 + retries, calls=(0, 800 + sent + retries))
     cell = _with_cause({}, situation(parse(storm())), before, now, Normal(queued=5, success=1.0, calls_per_s=[0.0, 50.0]))
     assert cell["retrying"] == retrying
+
+
+def test_the_amplified_component_is_the_one_whose_calls_rose_most():
+    before = Sample(at_s=10, queued=50, sent=500, ok=0, failed=0, retries=300, calls=(500, 800))
+    now = before._replace(at_s=12, calls=(600, 1100))
+    cell = _with_cause({}, situation(parse(storm())), before, now, Normal(queued=5, success=1.0, calls_per_s=[50.0, 50.0]))
+    assert cell["amplified"] == ("api", 3.0)
+
+
+@pytest.mark.parametrize(("ms", "text"), [(999, "999 ms"), (1000, "1 s"), (12_500, "12.5 s")])
+def test_a_latency_is_in_seconds_from_one_second_on(ms, text):
+    assert latency(ms) == text

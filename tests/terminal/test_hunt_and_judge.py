@@ -97,3 +97,9 @@ def test_judge_sums_up_several_histories(tmp_path):
     assert flat(shown("judge", sound, "--model", "linearizable")).startswith(
         "✓ The history satisfies linearizability in 3 successful operations."
     )
+
+
+def test_several_histories_hold_with_a_warning_if_one_has_no_read(tmp_path):
+    history(tmp_path, WRITES, "unread.edn")
+    history(tmp_path, [*WRITES, (1, "read", "nil", 2)], "sound.edn")
+    assert flat(shown("judge", tmp_path)).startswith("!")

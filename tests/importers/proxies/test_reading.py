@@ -298,3 +298,9 @@ def test_the_variables_of_geoip2_are_not_placeholders():
 )
 def test_an_unused_cluster_and_a_hash_under_persistence_warn(text, warning):
     assert warning in "".join(read(text).warnings)
+
+
+def test_a_file_above_the_limit_is_refused_and_not_cut_off():
+    with pytest.raises(Mistake) as refusal:
+        read(SAMPLES["nginx"].encode().ljust(proxies.MAX_BYTES + 1, b"#"))
+    assert refusal.value.field == "file"

@@ -5,7 +5,7 @@ import io
 import pytest
 import yaml
 
-from simulator.advice.pools import warn_of_skipped
+from simulator.advice.pools import _NO_SERVERS, warn_of_skipped
 from simulator.importers import proxies
 from simulator.importers.proxies.patching.patch import make_patch
 from simulator.importers.proxy_signs import product_in
@@ -91,7 +91,7 @@ def test_a_backend_without_servers_is_listed_and_leaves_the_verdict_whole():
     setup = read(front + "backend page\n errorfile 503 /a\nbackend old\nbackend shop\n server a 10.0.0.1:80\n")
     document = combined(Options(), None, None, setup).document
     assert [(pool.name, pool.reason) for pool in document.pools.skipped] == [("page", "no_servers")]
-    assert "page" in "".join(warn_of_skipped(document))
+    assert [(warning.template, warning.values["name"]) for warning in warn_of_skipped(document)] == [(_NO_SERVERS, "page")]
     assert Overview(document, ["shop"], {0: document}, {}).is_whole
 
 

@@ -128,6 +128,13 @@ def test_requests_that_move_to_another_pool_are_simulated_there():
     assert (result.is_regression, result.unsimulated, list_lines(result)) == (True, (), [("main.conf", 15)])
 
 
+def test_a_pool_whose_logged_requests_all_move_away_is_not_simulated():
+    baseline = read_base(pool_files.NGINX, write_log(300).replace(b"/search", b"/admin/search"), tests=["none"])
+    edited = pool_files.NGINX.replace("listen 80;", "listen 80; location /admin/search { proxy_pass http://shop; }")
+    assert [pool.name for pool in baseline.pools] == ["shop", "admin"]
+    assert [pool.planned.name for pool in Variant(baseline, make_version(edited)).pools.values()] == ["shop"]
+
+
 def test_a_pool_that_is_merged_into_another_brings_its_requests():
     edited = pool_files.NGINX.replace("http://admin", "http://shop")
     comparison = run_comparison(read_base(pool_files.NGINX, pool_files.write_log(), tests=["none"]), edited)

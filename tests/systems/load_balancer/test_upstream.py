@@ -111,6 +111,14 @@ def test_anycast_moves_the_sources_of_a_dead_balancer_alone_as_soon_as_it_is_wit
     assert LOST in {one["outcome"] for one in of(found, CRASH_NS, CRASH_NS + 500 * MS)}
 
 
+def test_an_answer_of_dns_has_expired_at_the_end_of_its_time_to_live():
+    """One source sends every 125 ms, so each request finds its answer expired and may reach another balancer."""
+    options = EVENLY | {"arrivals": {"law": "deterministic", "rate_per_s": 8}, "sources": {"population": 1},
+                        "balancers": {"count": 3, "placement": "dns", "ttl_s": 0.125}}
+    reached = [one["balancer"] for one in requests(after(balancer(options, 8 * S), 8 * S))]
+    assert {place % 2 for place in range(1, len(reached)) if reached[place] != reached[place - 1]} == {0, 1}
+
+
 def test_where_no_balancer_is_announced_dns_tells_any():
     options = EVENLY | {"balancers": {"count": 2, "placement": "dns", "ttl_s": 0, "notice_s": 0}}
     run = balancer(options, 2 * S)

@@ -1,6 +1,7 @@
 """Transactions keep their isolation level under faults, and both the run's invariant and the history checker detect violations."""
 
 from collections import Counter
+from unittest.mock import Mock
 
 import pytest
 
@@ -10,6 +11,7 @@ from simulator.judges.consistency.history import of_rows
 from simulator.judges.transactions.judging import judge
 from simulator.scenarios.library import builtin
 from simulator.studies.hunt.search import with_nemesis
+from simulator.systems.replicated_store.transactions.oracle import RESERVED, Oracle
 from simulator.systems.replicated_store.transactions.workloads import OPENING, WORKLOADS, balance
 from tests.proof import proof_seeds, soak_seeds
 from tests.quick import played
@@ -145,3 +147,13 @@ def test_manual_write_of_any_value_is_a_transaction(workload):
     ]
     assert [value for value in written if value in ("off", "--5", "12", "²")] == ["off", "--5", "12", "²"]
     assert verdict(protocol, "strict-serializable") == "yes"
+
+
+def test_the_timestamp_oracle_uses_up_its_reserved_range_before_it_writes_again():
+    oracle = Mock(latest=0, reserved=0)
+    writes = []
+    for _ in range(RESERVED + 2):
+        Oracle.on_ask_time(oracle, Mock(number=1), "client-0")
+        assert oracle.latest <= oracle.reserved
+        writes.append(oracle.persist.call_count)
+    assert writes == [1] * (RESERVED + 1) + [2]
