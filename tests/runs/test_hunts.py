@@ -105,8 +105,7 @@ def test_every_seed_is_searched_once_and_chunks_grow(hunt, work, monkeypatch):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("0")
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.soak), pytest.param(2, marks=pytest.mark.soak)])
 def test_the_order_of_the_steps_does_not_matter(hunt, who, seed, work):
     work(random.Random(seed))
     assert hunting.merged(hunting.nothing(), Hunt.objects.get(pk=hunt.pk).tally) == expected()

@@ -9,8 +9,6 @@ import pytest
 from simulator.systems.replicated_store.designs.dynamo import preference
 from tests.systems.consensus.traces import SEEDS, having, setups, traced
 
-pytestmark = pytest.mark.slow
-
 RUNNING = ("up", "paused")
 each_seed = pytest.mark.parametrize("seeds", SEEDS)
 
