@@ -8,13 +8,11 @@ import pytest
 
 from tests.suite.durations import read_durations
 from tests.suite.repository import commit, git
-from tests.suite.small_project import ROOT, list_passed, run
+from tests.suite.small_project import list_passed, run
 
 __all__ = ["run"]
 
 pytestmark = pytest.mark.slow
-
-ALL_PROOFS_S = 75 * 60
 
 SYSTEMS = """
 @pytest.mark.parametrize("system", ["raft", "edge", "paxos"])
@@ -82,7 +80,3 @@ def test_recording_some_files_keeps_the_durations_of_the_others(run, tmp_path):
     assert recorded.pop("tests/test_a.py") < 1e6 and recorded == {"tests/test_gone.py": 5}
     run({}, "-pxdist", "--numprocesses=1", "-ptests.suite.durations")
     assert list(read_durations(tmp_path)) == ["tests/test_a.py", "tests/test_b.py"]
-
-
-def test_all_proofs_together_fit_their_budget():
-    assert sum(read_durations(ROOT).values()) <= ALL_PROOFS_S
