@@ -60,12 +60,9 @@ browser-runtime: tools
 kernels: tools
 	@$(VENV) -c "from simulator.scenarios.kernels import compile_kernels; compile_kernels(numba=True)"
 
-# Every worker would import these files only to deselect all of their tests.
-NOT_QUICK = $(shell grep -rlE --include='test_*.py' '^pytestmark = .*mark\.(slow|proof|lint)' tests)
-
 test: tools
 	@$(VENV) -m tests.tools.chromium
-	@$(PYTEST) -m "not (slow or proof or lint)" $(addprefix --ignore=,$(NOT_QUICK)) $(NAMED) $(ARGS)
+	@$(PYTEST) -m "not (slow or proof or lint)" -p tests.suite.quick_files $(NAMED) $(ARGS)
 
 test-slow: tools
 	@$(VENV) -m tests.tools.chromium

@@ -4,11 +4,11 @@ import re
 
 import pytest
 
+from tests.suite.quick_files import NOT_QUICK
 from tests.test_tidy import ROOT, exempt
 
 pytestmark = pytest.mark.lint
 
-NOT_QUICK = re.compile(r"^pytestmark = .*mark\.(slow|proof|lint)", re.MULTILINE)
 TEST_IMPORT = re.compile(r"^ *from (tests[\w.]*?)(?:\.| import )(test_\w+)", re.MULTILINE)
 
 

@@ -42,6 +42,11 @@ def test_only_the_named_rows_stay_out_of_the_soak(run):
     assert list_passed(run({"a": source}, "-m", "proof")) == ["test_rows[c]", "test_other_rows[b]"]
 
 
+def test_a_file_without_quick_tests_is_not_imported(run):
+    files = {"a": "pytestmark = pytest.mark.slow\nraise SystemExit", "b": "def test_b(): pass"}
+    assert list_passed(run(files, "-ptests.suite.quick_files")) == ["test_b"]
+
+
 def test_a_misspelt_row_is_an_error(run):
     assert "quick_rows of test_rows names rows that do not exist: ['z']" in run({"a": ROWS.replace('"b"', '"z"')})
 
