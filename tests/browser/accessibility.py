@@ -21,7 +21,7 @@ AUDIT = """async ([within, options]) => {
 
 def barriers(page: Page, within: dict | None = None, views: list[tuple] = VIEWS, **options) -> Iterator[str]:
     """Yield one line per axe violation on the page, or on a part of it. `options` are passed to axe."""
-    if not page.evaluate("'axe' in window"):
+    if views and not page.evaluate("'axe' in window"):
         page.evaluate(AXE_SCRIPT)
     only_colours = options | {"runOnly": [rule for rule in COLOUR_RULES if rule not in options.get("rules", {})]}
     audited_widths = set()

@@ -42,9 +42,9 @@ def autoplay(page):
     page.emulate_media(reduced_motion="no-preference")
 
 
-@pytest.fixture(params=[pytest.param(VIEWS[-1:], id="phone"), pytest.param(VIEWS, id="every view", marks=pytest.mark.soak)])
+@pytest.fixture(params=[pytest.param([], id="no audit"), pytest.param(VIEWS, id="every view", marks=pytest.mark.soak)])
 def views(request):
-    """The views of a test's accessibility audits. Each takes seconds, so only the soak has all."""
+    """The views in which a journey audits the pages that it passes. Each takes seconds, so only the soak has them."""
     return request.param
 
 

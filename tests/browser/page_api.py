@@ -4,6 +4,9 @@ import json
 
 from playwright.sync_api import Page
 
+REQUESTED = "performance.getEntriesByType('resource').map(({ name }) => name)"
+"""The URLs that the page has loaded. A listener for requests would cost the next test its warm page."""
+
 
 def post(page: Page, path: str, body: dict, home: str = "/") -> dict:
     """POST JSON as the product's pages do."""

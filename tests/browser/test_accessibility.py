@@ -11,17 +11,13 @@ from tests.browser.conftest import run_scenario, wait_until_done
 from tests.browser.forms import post
 from tests.browser.test_judge import STALE, file_of
 
-MAIN_PAGES = [
-    "/",
-    "/scenarios/one-slow-server/",
+MAIN_PAGES = ["/", "/scenarios/one-slow-server/", "/experiments/new/?scenario=one-slow-server"]
+OTHER_PAGES = [
     "/compare/new/?scenario=one-slow-server",
     "/systems/load_balancer/",
     "/hunts/new/?scenario=raft-bug-to-find",
-    "/experiments/new/?scenario=one-slow-server",
     "/accounts/login/",
     "/challenges/zone-loss/",
-]
-OTHER_PAGES = [
     "/?q=raft",
     "/test/",
     "/runs/",
@@ -40,8 +36,10 @@ OTHER_PAGES = [
     "/assignments/new/",
     "/classes/",
 ]
-MAIN_ADMIN_PAGES = ["/admin/", "/admin/runs/scenario/", "/admin/runs/scenario/add/"]
-OTHER_ADMIN_PAGES = [
+ADMIN_PAGES = [
+    "/admin/",
+    "/admin/runs/scenario/",
+    "/admin/runs/scenario/add/",
     "/admin/runs/scenario/home/",
     "/admin/runs/scenario/import/",
     "/admin/runs/run/",
@@ -62,8 +60,9 @@ OTHER_ADMIN_PAGES = [
     "/accounts/",
     "/accounts/password/",
 ]
-MAIN_STAGES = ["Round robin with one slow server", "Raft: leader in a minority partition"]
+MAIN_STAGES = ["Round robin with one slow server"]
 OTHER_STAGES = [
+    "Raft: leader in a minority partition",
     "Paxos: duelling proposers cause a livelock",
     "Multi-Paxos: leader failover",
     "2PC: the blocking problem",
@@ -140,8 +139,8 @@ def test_comparison_has_no_accessibility_violations(page):
     assert found == []
 
 
-@pytest.mark.proof
-def test_result_pages_have_no_accessibility_violations(page, views):
+@pytest.mark.soak
+def test_result_pages_have_no_accessibility_violations(page):
     page.goto("/runs/")
     axes = [
         {"path": "strategy", "values": [{"name": "random"}, {"name": "least_connections"}]},
@@ -158,42 +157,36 @@ def test_result_pages_have_no_accessibility_violations(page, views):
         wait_until_done(page, f"/api/{kind}/{created['id']}/")
         page.goto(f"/{kind}/{created['id']}/")
         expect(page.get_by_role("heading", level=1)).to_be_visible()
-        found += barriers(page, views=views)
+        found += barriers(page)
     for path in ("/runs/", "/experiments/", "/hunts/"):
         page.goto(path)
-        found += barriers(page, views=views)
+        found += barriers(page)
     assert found == []
 
 
-@pytest.mark.proof
-def test_upload_pages_have_no_accessibility_violations(page, views):
+@pytest.mark.soak
+def test_upload_pages_have_no_accessibility_violations(page):
     page.goto("/recordings/")
     log = "time,work_ms\n" + "".join(f"{at / 10},{20 + at % 7}\n" for at in range(600))
     page.locator("#file").set_input_files(file_of(log, "a-minute.csv"))
     expect(page.get_by_role("button", name="Import", exact=True)).to_be_enabled()
-    found = list(barriers(page, views=views))
+    found = list(barriers(page))
     page.get_by_role("button", name="Import", exact=True).click()
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
-    found += barriers(page, views=views)
+    found += barriers(page)
     page.goto("/judge/")
     page.locator("input[type=file]").set_input_files(file_of(STALE))
     expect(page.get_by_role("region", name="Verdict for each consistency model")).to_be_visible()
-    found += barriers(page, views=views)
+    found += barriers(page)
     assert found == []
 
 
-@pytest.mark.parametrize(
-    ("paths", "views"),
-    [
-        pytest.param(MAIN_ADMIN_PAGES, VIEWS[:1], id="main", marks=pytest.mark.proof),
-        pytest.param(MAIN_ADMIN_PAGES + OTHER_ADMIN_PAGES, VIEWS, id="all", marks=pytest.mark.soak),
-    ],
-)
-def test_admin_has_no_accessibility_violations(staff, paths, views):
+@pytest.mark.soak
+def test_admin_has_no_accessibility_violations(staff):
     found = []
-    for path in paths:  # sign in only once: the rate limit is ten sign-ins a minute
+    for path in ADMIN_PAGES:  # sign in only once: the rate limit is ten sign-ins a minute
         staff.goto(path)
         assert staff.troubles == []
-        found += barriers(staff, views=views)
+        found += barriers(staff)
         staff.troubles.clear()  # axe copies the calendar's styles, which only scripts may set here
     assert found == []

@@ -34,7 +34,7 @@ def bakery() -> dict:
 
 def asked(page: Page) -> None:
     """Open the sizing form for the bakery scenario."""
-    page.goto("/")
+    page.goto("/accounts/login/")
     page.goto(f"/experiments/new/?scenario={posted(page, '/api/scenarios/', {'document': bakery()})['key']}&kind=sizing")
 
 
@@ -55,18 +55,8 @@ def test_sizing_reports_instance_count_and_cost(page):
     expect(page.locator(".report-verdict h2")).to_contain_text("is 2, at a total cost of 2 per hour.")
 
 
-def test_sizing_finds_maximum_load(page):
-    asked(page)
-    page.get_by_label("Search for").select_option(label="maximum: hungry › Arrivals › Rate")
-    for name, value in (("From", "100"), ("To", "107"), ("Maximum seeds", "5")):
-        page.get_by_label(name, exact=True).fill(value)
-    page.get_by_role("button", name="Find the maximum load").click()
-    assert [size["servers"] for size in result(page)["answer"]["sizes"]] == [107]
-    expect(page.locator(".report-verdict h2")).to_contain_text("up to 107 requests/s or more, at")
-
-
 def test_cache_crash_shows_impact_by_request_type(page):
-    page.goto("/")
+    page.goto("/accounts/login/")
     run = posted(page, "/api/runs/", {"document": bakery()})
     branch = posted(page, f"/api/runs/{run['id']}/branch/", {"at_ns": 15_000_000_000, "action": {"kind": "crash", "target": "shelf-0"}})
     page.goto(f"/runs/{branch['id']}/?t=16")

@@ -51,6 +51,7 @@ def test_a_component_returns_errors_until_they_are_stopped(workbench):
     assert run["summary"]["operations"]["fail"] == pytest.approx(5 * 20, abs=40)
 
 
+@pytest.mark.soak
 def test_an_arrow_is_delayed_and_restored(workbench):
     part(workbench, "web").click()
     workbench.get_by_role("button", name="web calls backend").last.click()
@@ -61,6 +62,7 @@ def test_an_arrow_is_delayed_and_restored(workbench):
     assert run["summary"]["latency_ms"]["max"] > 100 > run["summary"]["latency_ms"]["p50"]
 
 
+@pytest.mark.soak
 def test_scaling_out_makes_room_for_the_instances_and_survives_a_rename(workbench):
     part(workbench, "web").click()
     press(workbench, "Scale out now")

@@ -97,7 +97,7 @@ def reader(request, contexts):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("en-home", "zh-CN-configure", "zh-CN-course", "en-concept")
+@pytest.mark.soak_except("en-home", "zh-CN-configure")
 @pytest.mark.parametrize("name", PAGES)
 @pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_page_has_no_clipped_text(reader, name):
@@ -106,8 +106,7 @@ def test_page_has_no_clipped_text(reader, name):
     assert not found, "\n".join(found)
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("en")
+@pytest.mark.soak
 @pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_experiment_and_my_work_have_no_clipped_text(reader):
     visit(reader, experiment(reader), "main table")
@@ -118,7 +117,7 @@ def test_experiment_and_my_work_have_no_clipped_text(reader):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("en-comparison-of-three", "zh-CN-protocol", "en-workbench")
+@pytest.mark.soak_except("en-comparison-of-three")
 @pytest.mark.parametrize("name", STAGES)
 @pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_stage_has_no_clipped_text_after_a_fault(reader, name):
@@ -133,8 +132,7 @@ def test_stage_has_no_clipped_text_after_a_fault(reader, name):
     assert not found, "\n".join(found)
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("zh-CN")
+@pytest.mark.soak
 @pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_expanded_row_with_deep_shared_branches_has_no_clipped_text(reader):
     visit(reader, "/runs/", "main h1")
@@ -154,8 +152,7 @@ def test_expanded_row_with_deep_shared_branches_has_no_clipped_text(reader):
     assert not found, "\n".join(found)
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("en")
+@pytest.mark.soak
 @pytest.mark.parametrize("reader", LANGUAGES, indirect=True)
 def test_challenge_has_no_clipped_text(reader):
     visit(reader, "/challenges/raft-two-leaders/", "main form")

@@ -7,7 +7,7 @@ from tests.browser.test_experiments import result
 from tests.stack import Stack, children, wait_until
 from tests.systems.architecture.diagrams import chain, clients
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak  # it starts a second installation and compiles kernels; tests/runs/test_light_start.py covers the cache
 
 PARTS = [
     clients(50, name="clients"),

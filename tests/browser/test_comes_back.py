@@ -11,7 +11,7 @@ from tests.browser.page_api import mark, post
 from tests.conftest import PATIENCE_MS
 from tests.stack import wait_until
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak  # it kills processes; tests/front/test_stage.py has the reconnection
 
 LONG = {
     "format": "distviz-scenario/1", "system": "load_balancer", "title": "A long run", "seed": 1, "duration_s": 1200,
@@ -30,7 +30,6 @@ def watched(page):
     return page
 
 
-@pytest.mark.soak_except("web")  # tests/runs/test_kills.py restarts Valkey
 @pytest.mark.parametrize("child", ["valkey", "web"])
 def test_a_watched_run_goes_on_after_a_restart(watched, stack, child):
     before = stack.pids()[child]

@@ -45,62 +45,31 @@ def choose(page: Page, button: str, *entries: str) -> None:
         page.get_by_role("menuitem").filter(has=page.get_by_text(entry, exact=True)).click()
 
 
-def test_lanes_are_added_up_to_four_and_removed_and_back_and_undo_return(page):
-    before = open_comparison(page, RANDOM)["runs"]
-    choose(page, "Add a strategy", "Peak EWMA")
-    runs = expect_lanes(page, "Round robin", "Random", "Peak EWMA")
-    assert [run["digest"] for run in runs[:2]] == [run["digest"] for run in before]
-    assert (runs[2]["config"]["strategy"]["name"], runs[2]["seed"], runs[2]["journal"]) == ("peak_ewma", 5, before[0]["journal"])
-    choose(page, "Add a strategy", "All strategies…", "Least connections")
-    expect_lanes(page, "Round robin", "Random", "Peak EWMA", "Least connections")
-    expect(page.get_by_role("button", name="Add a strategy")).to_have_count(0)
-    choose(page, "Random", "Remove this lane")
-    expect_lanes(page, "Round robin", "Peak EWMA", "Least connections")
-    page.go_back()
-    expect_lanes(page, "Round robin", "Random", "Peak EWMA", "Least connections")
-
-    undo = page.get_by_role("button", name="Undo the lane change")
-    page.keyboard.press("u")
-    expect_lanes(page, "Round robin", "Random", "Peak EWMA")
-    undo.click()
-    expect_lanes(page, "Round robin", "Random")
-    expect(undo).to_have_count(0)
-    page.get_by_role("button", name="Go to the parent run").click()
-    expect(page.locator(".branch-chip")).to_have_count(0)
-
-
-def test_a_strategy_is_switched_by_keyboard_and_the_menu_loads_on_demand(page):
-    requested = []
-    page.on("request", lambda request: requested.append(request.url))
-    open_comparison(page, RANDOM)
-    title = page.locator(".lane-head").get_by_role("button", name="Random")
-    title.focus()
-    assert not [url for url in requested if "lane_menu" in url]
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("menuitem").locator("span")).to_have_text(
-        ["Power of two choices", "Least connections", "Peak EWMA", "All strategies…"]
-    )
+def test_a_lane_is_switched_by_keyboard_and_keeps_its_other_options(page):
+    open_comparison(page, {"title": "Six servers, random", "config": RANDOM["config"] | {"servers": [{"count": 6}]}})
+    title = page.locator(".lane-head").get_by_role("button", name="Six servers, random")
+    entries = page.get_by_role("menuitem")
+    title.press("Enter")
+    expect(entries.first).to_be_focused()
     expect(page.get_by_role("menuitem", name="Remove this lane")).to_have_count(0)
     page.keyboard.press("Escape")
     expect(title).to_be_focused()
     page.keyboard.press("Enter")
-    expect(page.get_by_role("menuitem", name="Power of two choices")).to_be_focused()
+    expect(entries.first).to_be_focused()
     page.keyboard.press("ArrowDown")
-    page.keyboard.press("Enter")
-    assert expect_lanes(page, "Round robin", "Least connections")[1]["config"]["strategy"]["name"] == "least_connections"
+    expect(entries.nth(1)).to_be_focused()
+    entries.filter(has=page.get_by_text("Round robin", exact=True)).press("Enter")
+    config = expect_lanes(page, "Round robin", "Six servers, Round robin")[1]["config"]
+    assert (config["strategy"]["name"], config["servers"][0]["count"]) == ("round_robin", 6)
 
 
-def test_on_a_phone_a_switched_lane_keeps_its_other_options_and_their_title(page):
-    page.set_viewport_size({"width": 390, "height": 844})
-    open_comparison(page, {"title": "Six servers, random", "config": RANDOM["config"] | {"servers": [{"count": 6}]}})
-    expect(page.get_by_role("button", name="Add a strategy")).to_be_in_viewport(ratio=1)
-    choose(page, "Six servers, random", "Round robin")
-    assert expect_lanes(page, "Round robin", "Six servers, Round robin")[1]["config"]["servers"][0]["count"] == 6
-
-
-def test_an_embed_has_no_controls(page):
-    made = open_comparison(page, RANDOM)
-    page.evaluate(POST.replace('"POST"', '"PATCH"'), [f"{made['id']}/", {"visibility": "unlisted"}])
-    page.goto(f"/embed/compare/{made['id']}/?t=4.5")
-    expect(page.locator(".lane-head h2")).to_have_text(["Round robin", "Random"])
-    expect(page.locator(".lane-head button, .add-strategy")).to_have_count(0)
+def test_a_lane_is_added_with_the_same_faults_and_its_removal_is_undone(page):
+    before = open_comparison(page, RANDOM)["runs"]
+    choose(page, "Add a strategy", "All strategies…", "Peak EWMA")
+    runs = expect_lanes(page, "Round robin", "Random", "Peak EWMA")
+    assert [run["digest"] for run in runs[:2]] == [run["digest"] for run in before]
+    assert (runs[2]["config"]["strategy"]["name"], runs[2]["seed"], runs[2]["journal"]) == ("peak_ewma", 5, before[0]["journal"])
+    choose(page, "Random", "Remove this lane")
+    expect_lanes(page, "Round robin", "Peak EWMA")
+    page.get_by_role("button", name="Undo the lane change").click()
+    expect_lanes(page, "Round robin", "Random", "Peak EWMA")

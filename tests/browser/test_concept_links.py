@@ -25,17 +25,6 @@ def test_stage_links_its_terms(page):
     expect(page).to_have_url(re.compile("/learn/power-of-two-choices/$"))
 
 
-def test_saved_file_has_no_links_to_a_course(page, browser, tmp_path):
-    run = shared_run(page, "raft-isolated-leader")
-    saved = tmp_path / "run.html"
-    saved.write_bytes(page.request.get(f"/api/runs/{run}/file.html").body())
-    with browser.new_context() as context:
-        offline = context.new_page()
-        offline.goto(f"{saved.as_uri()}#t=2.3")
-        expect(offline.locator(".story li p")).to_contain_text("which Raft allows")
-        expect(offline.locator("a.term")).to_have_count(0)
-
-
 def test_search_links_the_concept_that_it_defines(page):
     page.goto("/?q=2PC")
     expect(page.locator(".catalogue-matches dt").get_by_role("link")).to_have_attribute("href", "/learn/two-phase-commit/")

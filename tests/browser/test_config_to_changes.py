@@ -73,6 +73,7 @@ def test_configuration_and_log_to_changed_lines(page):
     assert page.evaluate("navigator.clipboard.readText()").strip() == "least_conn;"
 
 
+@pytest.mark.soak
 def test_an_edit_of_a_folder_opens_on_the_stage_with_its_log(page, tmp_path):
     (tmp_path / LONG_FOLDER).mkdir()
     (tmp_path / LONG_FOLDER / "shop.conf").write_text(SHOP)

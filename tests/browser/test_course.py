@@ -138,7 +138,7 @@ def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
-@pytest.mark.soak_except("architecture", "load_balancer")  # the other tests draw a protocol
+@pytest.mark.soak_except("architecture")  # the other tests draw a protocol
 @pytest.mark.parametrize("system", sorted(first_of_each_system()))
 def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system):
     page.set_viewport_size({"width": 390, "height": 844})
@@ -154,17 +154,18 @@ def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
         expect(page.get_by_role("main").get_by_role("heading", level=3)).to_have_text([re.compile(f"^{term}")])
 
 
-def test_the_course_has_no_accessibility_violations(page, views):
+@pytest.mark.soak
+def test_the_course_has_no_accessibility_violations(page):
     page.goto("/learn/")
-    found = list(barriers(page, views=views))
+    found = list(barriers(page))
     page.goto("/learn/glossary/")
     page.get_by_role("searchbox").fill("raft")  # the entries are all alike
-    found += barriers(page, views=views)
+    found += barriers(page)
     open_concept(page, f"/learn/{CONCEPT}/")
-    found += barriers(page, views=views)
+    found += barriers(page)
     answer(page, right=False)
     expect(page.locator(".predict-result")).to_contain_text("Not what happened.")
-    assert [*found, *barriers(page, views=views)] == []
+    assert [*found, *barriers(page)] == []
 
 
 def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page, site, views):

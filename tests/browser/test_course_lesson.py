@@ -244,8 +244,9 @@ def test_deep_links_and_the_navigation_on_a_phone(page):
     assert {name for name in ids if "_" not in name} <= PAGE_IDS
 
 
-def test_the_page_has_no_accessibility_violations(page, views):
+@pytest.mark.soak
+def test_the_page_has_no_accessibility_violations(page):
     asked = open_lesson(page)[1]
-    found = list(barriers(page, views=views))
+    found = list(barriers(page))
     button(asked, "It stays empty").click()
-    assert [*found, *barriers(page, views=views)] == []
+    assert [*found, *barriers(page)] == []

@@ -12,7 +12,7 @@ from playwright.sync_api import Page, expect
 
 from tests.web.parquet import columns_of
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak  # test_studied_experiments.py has a shorter journey, and tests/front/test_experiments.py each step
 
 PATIENCE_MS = 240_000
 

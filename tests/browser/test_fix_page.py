@@ -29,7 +29,8 @@ def open_search(button: Locator) -> str:
     return button.page.url.split("/")[4]
 
 
-def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_again(page: Page, views: list[tuple]) -> None:
+@pytest.mark.soak
+def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_again(page: Page) -> None:
     page.goto("/runs/")
     headers = {"X-CSRFToken": next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")}
     scenario = page.request.post("/api/recordings/proxy-config/", multipart={"file": FILE, "upstream": "shop"}, headers=headers).json()
@@ -48,13 +49,13 @@ def test_a_failing_stress_test_leads_to_a_patch_and_its_tab_finds_the_search_aga
     with page.expect_download() as download:
         find_button(page, "Download").click()
     assert re.search(rf"^\+\s*{re.escape(added)}", Path(download.value.path()).read_text(encoding="utf-8"), re.MULTILINE)
-    assert list(barriers(page, {"include": [["dialog[open]"]]}, views=views)) == []
+    assert list(barriers(page, {"include": [["dialog[open]"]]})) == []
     page.keyboard.press("Escape")
 
     page.locator("#fix-checks").click()
     page.locator('[data-cell="own/errors"]').click()
     page.evaluate(f"() => {{ {DETECTOR} }}")
-    assert [*faults(page), *barriers(page, views=views)] == []
+    assert [*faults(page), *barriers(page)] == []
     assert page.evaluate(WIDTH) == 390
     assert page.locator(".stress-cell").evaluate_all("(cells) => cells.every((cell) => cell.getBoundingClientRect().right < 390)")
     find_button(page, "Watch before and after").click()

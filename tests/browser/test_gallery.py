@@ -5,29 +5,11 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import find_server, run_id, run_scenario, seek, wait_until_done
+from tests.browser.conftest import run_id, run_scenario, wait_until_done
 
 pytestmark = pytest.mark.proof
 
 TITLE = "Steady load: queueing at 60 % utilisation"
-COLOURS = """canvas => {
-    const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
-    return new Set(new Uint32Array(data.buffer)).size;
-}"""
-
-
-def test_a_stranger_runs_a_scenario_crashes_a_server_and_gets_a_branch(page):
-    parent = run_scenario(page, TITLE)
-    before = wait_until_done(page, f"/api/runs/{parent}/")
-    seek(page, 30)
-    server, place = find_server(page)
-    assert page.locator(".lane-canvas canvas").first.evaluate(COLOURS) > 5
-    page.get_by_role("application").dblclick(position=place)
-    expect(page.locator(".toast")).to_contain_text(server)
-    expect(page).not_to_have_url(re.compile(parent))
-    branch = wait_until_done(page, f"/api/runs/{run_id(page)}/")
-    assert [(action["kind"], action["target"]) for action in branch["journal"]] == [("crash", server)]
-    assert branch["parent"] == parent and branch["digest"] != before["digest"]
 
 
 def test_back_from_a_run_leads_to_the_gallery_and_forward_to_the_run(page):

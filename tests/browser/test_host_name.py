@@ -13,7 +13,7 @@ from tests.stack import Stack
 from tests.suite.browser import ARGUMENTS
 from tests.tools import chromium
 
-pytestmark = [pytest.mark.proof, pytest.mark.stack]
+pytestmark = [pytest.mark.soak, pytest.mark.stack]  # a second server and browser; tests/front/test_sharing.py has each step
 
 START = """async () => {
   const headers = { "Content-Type": "application/json", "X-CSRFToken": document.cookie.match(/csrftoken=(\\w+)/)[1] };

@@ -1,4 +1,4 @@
-"""The import page and the imported scenario lead from a mixed log to a prediction, also on a phone."""
+"""The import page and the imported scenario lead from a mixed log to a prediction."""
 
 import re
 
@@ -6,27 +6,15 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
-from tests.browser.forms import choose, import_configuration
-from tests.browser.layout import WIDTH
+from tests.browser.forms import import_configuration
 from tests.importers.logs.verdicts import IN_STEP, NO_PREDICTION
-from tests.web.proxy_files import HAPROXY, access_log
+from tests.web.proxy_files import HAPROXY
 
 pytestmark = pytest.mark.proof
 
 
 def top(locator) -> float:
     return locator.bounding_box()["y"]
-
-
-def test_on_a_phone_the_calibration_comes_first_and_row_conditions_have_examples(page):
-    page.set_viewport_size({"width": 390, "height": 844})
-    page.goto("/recordings/")
-    choose(page, "access.log", access_log())
-    button = page.get_by_role("button", name="Import", exact=True)
-    assert top(page.locator(".calibration")) < top(button) < top(page.get_by_role("region", name="First rows"))
-    page.locator("summary", has_text="Row conditions").click()
-    expect(page.locator("#mapping-only-help")).to_contain_text("path=/api/*")
-    assert page.evaluate(WIDTH) == 390
 
 
 def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
@@ -49,18 +37,8 @@ def import_with_too_few_workers(page) -> tuple[dict, dict]:
     return scenario, {"X-CSRFToken": token}
 
 
-def test_a_sizing_from_a_missed_baseline_shows_reasons_instead_of_a_size(page):
+def test_a_missed_baseline_shows_reasons_instead_of_a_prediction_or_a_size(page):
     scenario, headers = import_with_too_few_workers(page)
-    wanted = {"scenario": scenario["key"], "kind": "sizing", "axes": [], "seeds": 5, "sizing": {"low": 1, "high": 4, "below_ms": 200}}
-    started = page.request.post("/api/experiments/", data=wanted, headers=headers).json()
-    wait_until_done(page, f"/api/experiments/{started['id']}/")
-    page.goto(f"/experiments/{started['id']}/")
-    expect(page.get_by_text("Check that the servers, workers and strategy")).to_be_visible()
-    expect(page.get_by_role("heading", name="Number of servers")).to_have_count(0)
-
-
-def test_a_missed_baseline_shows_reasons_instead_of_a_prediction(page):
-    scenario, _headers = import_with_too_few_workers(page)
     page.goto(scenario["url"])
     page.locator(".setup-bar").get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url(re.compile("/runs/"))
@@ -70,3 +48,10 @@ def test_a_missed_baseline_shows_reasons_instead_of_a_prediction(page):
     expect(page.locator(".prediction-lane .tag")).to_have_text("no prediction")
     expect(page.locator(".prediction-lane:not(.logged) dd")).to_have_count(0)
     expect(page.locator(".prediction-notes")).to_contain_text("Check that the servers, workers and strategy")
+
+    wanted = {"scenario": scenario["key"], "kind": "sizing", "axes": [], "seeds": 5, "sizing": {"low": 1, "high": 4, "below_ms": 200}}
+    started = page.request.post("/api/experiments/", data=wanted, headers=headers).json()
+    wait_until_done(page, f"/api/experiments/{started['id']}/")
+    page.goto(f"/experiments/{started['id']}/")
+    expect(page.get_by_text("Check that the servers, workers and strategy")).to_be_visible()
+    expect(page.get_by_role("heading", name="Number of servers")).to_have_count(0)

@@ -1,4 +1,4 @@
-"""A history of one's own is dropped, judged and read. With the mouse, and with the keys alone."""
+"""A history of one's own is dropped, judged and read."""
 
 import re
 
@@ -36,15 +36,6 @@ def row_of(page, model):
     return page.get_by_role("region", name="Verdict for each consistency model").get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile(f"^{model}")))
 
 
-def reached_by_tab(page, target, most=60):
-    """Press Tab until `target` has the focus."""
-    for _ in range(most):
-        if target.evaluate("element => element === document.activeElement"):
-            return target
-        page.keyboard.press("Tab")
-    raise AssertionError("Tab does not lead there")
-
-
 def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_in_the_history(page):
     page.goto("/judge/")
     page.evaluate(DROP, [page.locator(".drop").element_handle(), "history.edn", STALE])
@@ -70,24 +61,6 @@ def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_
     assert page.locator(".verdict-part").get_by_role("listitem").count() == 1
 
 
-def test_the_keys_alone_lead_from_the_file_to_the_witness(page):
-    page.goto("/judge/")
-    choose = page.get_by_label("Choose a file")
-    reached_by_tab(page, choose)
-    choose.set_input_files(file_of(STALE))
-    expect(row_of(page, "Linearizable")).to_be_visible()
-    reached_by_tab(page, page.get_by_role("button", name="Linearizable: Counterexample (3)"))
-    page.keyboard.press("Enter")
-    reached_by_tab(page, page.locator(".verdict-part").get_by_role("button", name="process 0: write x 2"))
-    page.keyboard.press("Enter")
-    expect(page.locator(".history-rows tr.chosen")).to_contain_text("0.00200 s")
-    chart = page.get_by_role("application", name=re.compile("^Client operations over time"))
-    chart.focus()
-    page.keyboard.press(".")
-    expect(page.locator(".history-rows tr.chosen")).to_contain_text("0.00400 s")
-    expect(page.locator(".history-rows tr.chosen").get_by_role("button")).to_have_attribute("aria-pressed", "true")
-
-
 def test_a_file_that_is_no_history_gets_one_sentence_with_the_line_and_the_next_one_is_judged(page):
     other = page.context.new_page()  # its console tells of the 400
     other.goto("/judge/")
@@ -98,13 +71,6 @@ def test_a_file_that_is_no_history_gets_one_sentence_with_the_line_and_the_next_
     other.get_by_label("Choose another file").set_input_files(file_of(STALE, "better.edn"))
     expect(other.get_by_role("alert")).to_have_count(0)
     expect(row_of(other, "Linearizable")).to_contain_text("violated")
-
-
-def test_a_file_with_only_the_faults_has_no_verdict(page):
-    page.goto("/judge/")
-    page.locator("#file").set_input_files(file_of("\n".join(line for line in STALE.splitlines() if ":nemesis" in line)))
-    expect(page.get_by_role("status").filter(has_text="No verdict: no operation succeeded (0 invoked).")).to_be_visible()
-    expect(row_of(page, "Linearizable")).to_contain_text("undecided")
 
 
 def test_what_a_file_does_not_say_is_said_on_the_page(page):

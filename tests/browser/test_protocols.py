@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.front.hands import box_of, draw, point_on
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak  # tests/front/test_stage_protocols.py has each gesture
 
 
 def pause_at(page: Page, at_s: float) -> None:

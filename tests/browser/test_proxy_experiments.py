@@ -48,6 +48,7 @@ def test_a_lane_that_changes_servers_has_a_title_that_fits_and_legible_controls(
     assert choices[0]["exact"] and not choices[-1]["exact"]
 
 
+@pytest.mark.soak
 def test_a_sizing_shows_the_total_and_its_report_fits_the_window(page, scenario):
     page.goto(f"/experiments/new/?scenario={scenario}&kind=sizing")
     page.get_by_label("Maximum seeds", exact=True).fill("5")

@@ -16,18 +16,18 @@ COMPUTING_MS = 300_000
 
 
 def open_run(page: Page, document: dict) -> None:
-    page.goto("/")
+    page.goto("/accounts/login/")
     run = posted(page, "/api/runs/", {"document": document})
     wait_until_done(page, f"/api/runs/{run['id']}/")
     page.goto(run["url"])
 
 
 def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
-    page.add_init_script(DETECTOR)
     open_run(page, storm())
     page.get_by_role("button", name="Will it recover?").click()
     expect(page.locator(".report-verdict h2")).to_contain_text("a retry storm keeps", timeout=COMPUTING_MS)
     expect(page.locator(".recovery-mitigated .recovery-tally")).to_have_text(re.compile(r"all \d+ recover"), timeout=COMPUTING_MS)
+    page.evaluate(f"() => {{ {DETECTOR} }}")
     assert not list(faults(page))
     address = page.url
     page.locator(".recovery-drawn button.own").focus()

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak  # tests/front/test_rate_curve.py has each step
 
 LEFT, RIGHT, TOP, BOTTOM = 52, 14, 12, 26
 END_S = 60

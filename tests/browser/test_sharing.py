@@ -52,11 +52,15 @@ def elsewhere(tmp_path):
     server.server_close()
 
 
-def leads_through_the_run(stage) -> None:
-    """Scrub, step, open "Why?" and switch views on a read-only page or frame."""
+def expect_read_only_stage(stage) -> None:
+    """The page or frame shows the violation and offers no action."""
     expect(stage.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
     assert [name for name in stage.get_by_role("button").all_inner_texts() if ACTING.match(name)] == []
     expect(stage.locator(".transport-now")).to_have_text(f"{BROKEN_S:.3f} s")
+
+
+def leads_through_the_run(stage) -> None:
+    """Open "Why?" and switch views."""
     stage.get_by_role("button", name="Why?", exact=True).first.click()
     expect(stage.get_by_role("heading", name="Why?")).to_be_visible()
     expect(stage.locator(".why-step.rule")).to_contain_text("violated the protocol at")
@@ -75,7 +79,9 @@ def test_exported_html_plays_offline(page, quiet, tmp_path):
 
     alone = quiet(offline=True)
     alone.goto(f"{file.as_uri()}#t={BROKEN_S}")
+    expect_read_only_stage(alone)
     leads_through_the_run(alone)
+    expect(alone.locator("a.term, a[href*='/learn/']")).to_have_count(0)  # a file has no course beside it
     seek(alone, 7)
     expect(alone.locator(".transport-now")).to_have_text(re.compile(r"^(6\.9|7\.0)"))
     alone.get_by_role("button", name="Play", exact=True).click()
@@ -99,7 +105,7 @@ def test_run_embeds_in_cross_origin_iframe(page, quiet, stack, elsewhere):
     blog = quiet()
     blog.goto(f"{address}/blog.html")
     framed = blog.frame_locator("iframe >> nth=0")
-    leads_through_the_run(framed)
+    expect_read_only_stage(framed)
     expect(framed.get_by_role("combobox", name="Speed")).to_have_value("0.5")
     assert blog.context.cookies() == [], "whoever looks is asked for nothing"
     expect(blog.frame_locator("iframe >> nth=1").get_by_text("This run is private or no longer exists.")).to_be_visible()

@@ -53,7 +53,7 @@ def assert_readable(page, size, texts):
         assert all(left["x"] + left["width"] <= right["x"] + 0.5 for left, right in itertools.pairwise(boxes))
 
 
-@pytest.mark.soak_except("raft-figure-8")
+@pytest.mark.soak
 @pytest.mark.parametrize("key", SUBJECTS)
 def test_subject_is_visible_on_a_phone_and_in_an_embed(page, browser, stack, key):
     run, (at_s, texts) = shared_run(page, key), SUBJECTS[key]

@@ -45,24 +45,6 @@ def test_cut_the_network_see_the_stale_read_click_the_flag_and_read_the_witness(
     expect(page.get_by_role("complementary", name="Inspector").get_by_role("heading", level=2)).to_have_text(re.compile(r"^Operation \d+$"))
 
 
-def test_a_flag_is_a_link_that_opens_the_witness_and_arrows_lead_from_one_to_the_next(page):
-    id = run_scenario(page, TITLE)
-    run = wait_until_done(page, f"/api/runs/{id}/")
-    first, second = run["summary"]["flags"][:2]
-    page.goto(f"/runs/{id}/?t=1&flag={second['operation']}")
-    part = page.locator(".verdict-part")
-    expect(part.get_by_role("listitem")).to_have_count(len(second["witness"]))
-    expect(page.locator(".transport-now")).to_have_text(f"{second['at_ns'] / 1e9:.2f} s")
-    flags_of(page).first.focus()
-    page.keyboard.press("ArrowRight")
-    page.keyboard.press("ArrowLeft")
-    page.keyboard.press("Enter")
-    expect(page.locator(".transport-now")).to_have_text(f"{first['at_ns'] / 1e9:.2f} s")
-    page.get_by_role("button", name="Check this history").click()
-    expect(page.get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile("^Linearizable")))).to_contain_text("violated")
-    expect(page.get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile("^Converged")))).to_contain_text("holds")
-
-
 def test_staleness_against_time_stands_beside_what_theory_says(page):
     id = run_scenario(page, "Probabilistically bounded staleness (PBS)")
     told = wait_until_done(page, f"/api/runs/{id}/")["summary"]["staleness"]

@@ -58,6 +58,7 @@ def test_the_lesson_leads_to_the_form_whose_pool_is_tested_and_watched(page):
     expect(page.get_by_role("application").first).to_be_visible()
 
 
+@pytest.mark.soak
 def test_the_stage_and_its_results_start_one_of_the_run(page):
     url = open_run(page, describe_pool(POOL) | {"duration_s": 10})
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
@@ -69,6 +70,7 @@ def test_the_stage_and_its_results_start_one_of_the_run(page):
     assert from_stage["document"]["config"]["servers"][0]["count"] == 3
 
 
+@pytest.mark.soak
 def test_the_workbench_starts_one_of_the_diagram(page):
     open_run(page, single(10, duration_s=5))
     table = start_with(find_button(page, "What breaks it?"))["stress"]
@@ -85,6 +87,7 @@ def test_it_is_the_next_step_after_importing_a_log(page):
     assert start_with(find_button(page))["document"]["config"]["arrivals"]["recording"] == key
 
 
+@pytest.mark.soak
 def test_it_is_the_next_step_after_importing_a_proxy_configuration(page):
     page.goto(f"/scenarios/{import_configuration(page, HAPROXY.encode())}/")
     expect(page.locator("#form form")).to_be_visible()  # the script has started

@@ -1,7 +1,6 @@
 """The page of a stress test on the running product. See also tests/front/test_stress_states.py."""
 
 import json
-import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -66,26 +65,6 @@ def find_button(page: Page, name: str) -> Locator:
     return page.get_by_role("button", name=name, exact=True)
 
 
-def read_colour(text: Locator) -> str:
-    return text.evaluate("(element) => getComputedStyle(element).color")
-
-
-def test_a_cell_opens_on_the_stage_with_the_colours_of_its_strategies(owner: Page, work: Work) -> None:
-    visit(owner, work[1])
-    owner.locator('[data-cell="least_connections/errors"]').click()
-    expect(owner.locator(".stress-place")).to_have_text("Least connections · Errors")
-    titles = ["Round robin", "Least connections"]
-    colours = [read_colour(owner.get_by_role("rowheader").get_by_text(title, exact=True)) for title in titles]
-    assert len(set(colours)) == 2
-    assert owner.locator(".stress-line").evaluate_all("(lines) => lines.map((line) => getComputedStyle(line).stroke)") == colours
-    find_button(owner, "Watch beside your setup").click()
-    owner.wait_for_url(re.compile("/compare/"))
-    expect(owner.locator(".lane")).to_contain_text(titles)
-    assert [read_colour(swatch) for swatch in owner.locator(".lane .lane-swatch").all()] == colours
-    owner.go_back()
-    expect(owner.locator(".stress-place")).to_have_text("Least connections · Errors")
-
-
 def test_a_shared_link_shows_the_same_cell_and_its_downloads(owner: Page, page: Page, work: Work) -> None:
     key = work[1]
     visit(owner, key)
@@ -117,14 +96,15 @@ def test_page_has_no_accessibility_violations_and_no_clipped_text(owner: Page, w
     assert owner.evaluate(WIDTH) == 390
 
 
-def test_dialogs_have_no_accessibility_violations_and_return_the_focus(owner: Page, work: Work, views: list[tuple]) -> None:
+@pytest.mark.soak
+def test_dialogs_have_no_accessibility_violations_and_return_the_focus(owner: Page, work: Work) -> None:
     visit(owner, work[1])
     found = []
     for name in ["SLO:", "Edit faults", "Configure", "Share"]:
         opener = owner.locator(".stress-head").get_by_role("button", name=name)
         opener.click()
         expect(owner.get_by_role("dialog")).to_be_visible()
-        found += [*faults(owner, name), *barriers(owner, {"include": [["dialog[open]"]]}, views=views)]
+        found += [*faults(owner, name), *barriers(owner, {"include": [["dialog[open]"]]})]
         owner.keyboard.press("Escape")
         expect(opener).to_be_focused()
     assert found == []

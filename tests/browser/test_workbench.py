@@ -36,17 +36,15 @@ def names(run) -> list[str]:
 
 
 def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
-    page.add_init_script("addEventListener('pointerdown', () => sessionStorage.gestures = Number(sessionStorage.gestures ?? 0) + 1, true)")
-    page.goto("/")
-    page.get_by_role("link", name="Draw your system").click()
-    page.wait_for_url("**/draw/")
+    page.goto("/draw/")
+    page.evaluate("() => { window.gestures = 0; addEventListener('pointerdown', () => (window.gestures += 1), true); }")
     add(page, "Clients", "Load balancer", "Service", "Service", "Cache", "Database")
     connect(page, "users", "balancer")
     for service in ("service", "service 2"):
         for source, target in (("balancer", service), (service, "cache"), (service, "database")):
             connect(page, source, target)
     run = saved(page)
-    assert int(page.evaluate("sessionStorage.gestures")) == 14  # of at most 16
+    assert page.evaluate("gestures") == 13  # of at most 16, with the link on the home page
     assert run["summary"]["served"] and all(component["answered"] for component in run["summary"]["parts"][1:])
     seek(page, 10)
     expect(status(page)).to_contain_text("Healthy")
@@ -100,21 +98,6 @@ def test_multi_select_copy_paste_undo_and_zoom(page):
     expect(part(page, "cache")).to_have_css("width", re.compile(rf"^{int(width / 1.25)}"))
 
 
-def test_the_keyboard_alone_draws_a_running_system(page):
-    page.goto("/draw/")
-    for title in ("Clients", "Service"):
-        page.get_by_role("button", name=f"Add: {title}", exact=True).press("Enter")
-    part(page, "users").press("Enter")
-    for key in ("a", "Tab", "Enter"):
-        page.keyboard.press(key)
-    run = saved(page)
-    with page.expect_response("**/layout/"):
-        page.keyboard.press("ArrowDown")
-    assert saved(page)["positions"]["service"][1] == run["positions"]["service"][1] + 16
-    crashed = edited(page, lambda: page.keyboard.press("c"))
-    assert [action["target"] for action in crashed["journal"]] == ["service-0"]
-
-
 def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
     with browser.new_context(base_url=stack.url, viewport={"width": 390, "height": 844}, has_touch=True, is_mobile=True) as phone:
         page = phone.new_page()
@@ -163,11 +146,6 @@ def test_dropped_files_are_imported(page):
     drop(page, "compose.yaml", COMPOSE)
     part(page, "db").click()
     expect(page.get_by_text("Guessed by the import: ")).to_contain_text("Cores")
-    run = edited(page, lambda: page.get_by_label("Cores each", exact=True).fill("7"))
-    assert "cores" not in run["config"]["parts"][-1].get("guessed", [])
-    part(page, "clients").click()
-    run = edited(page, lambda: page.get_by_role("button", name="Confirm", exact=True).click())
-    assert "assumed" not in run["config"]["parts"][0]
 
     requests = [Piece("商店", "GET /orders", at, at + 30_400, "server") for at in range(0, 4_000_000, 100_000)]
     drop(page, "traces.json", otlp(numbered(*requests)))

@@ -6,12 +6,11 @@ from playwright.sync_api import expect
 from tests.front.canvas import part
 from tests.importers.traces.sdk_output import bodies, framed, printed
 
-pytestmark = pytest.mark.proof
+pytestmark = pytest.mark.soak  # further formats of the import in test_workbench.py
 
 FILES = {"export.pb": framed(bodies(20)), "traces.txt": printed(count=20).encode()}
 
 
-@pytest.mark.soak_except("export.pb")
 @pytest.mark.parametrize("name", FILES)
 def test_a_chosen_file_is_imported_as_traces(page, name):
     page.goto("/draw/")
