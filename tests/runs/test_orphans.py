@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.runs.jobs.watching import responds
 from tests.runs.test_kills import MEASURED
 from tests.stack import ROOT, STOP_S, Stack, Visitor, alive, children, command_of, family, procfs, wait_until
 
@@ -88,11 +89,6 @@ def test_sigkill_during_preparation(tmp_path):
     assert_all_end(everybody)
 
 
-def responds(stack):
-    with suppress(OSError):
-        return Visitor(stack)
-
-
 def stop_outside_a_write(stack, pid):
     """If it kept SQLite's write lock, its parent would wait for that before it noticed anything."""
     with closing(sqlite3.connect(stack.var / "db.sqlite3", timeout=STOP_S, isolation_level=None)) as database:
@@ -101,6 +97,7 @@ def stop_outside_a_write(stack, pid):
         wait_until(lambda: "\nState:\tT" in (procfs() / f"{pid}/status").read_text(), what="the job to stop")
 
 
+@pytest.mark.soak_except("forked")
 @pytest.mark.parametrize("modules", [NO_PRCTL, MACOS], ids=["forked", "spawned"])
 def test_sigkill_of_a_deployed_worker(own, modules):
     wait_until(lambda: (pid := own.pids()["worker"]) and alive(pid), what="a worker")

@@ -1,10 +1,13 @@
 """The largest experiments that a visitor may make: their form, pages and exports, with the default limits."""
 
+import os
+import signal
+
 import pytest
 
 from tests.extremes import diagrams
-from tests.runs.jobs.watching import FINAL, WEB_MB, cpu_s, small_run_finishes
-from tests.stack import Visitor, children, forget_peak, peak_mb, wait_until
+from tests.runs.jobs.watching import FINAL, WEB_MB, cpu_s, responds, small_run_finishes
+from tests.stack import Visitor, children, peak_mb, wait_until
 
 pytestmark = pytest.mark.stack
 
@@ -38,6 +41,16 @@ EXPERIMENTS = {
 FILES = ("results.csv", "results.json", "results.parquet", "replications.csv", "replications.parquet", "report.html", "cells/0/")
 
 
+@pytest.fixture
+def fresh_web(stack):
+    """The pid of a new web server, which holds nothing that earlier tests made it load or cache."""
+    used = stack.pids()["web"]
+    os.kill(used, signal.SIGKILL)
+    wait_until(lambda: stack.pids()["web"] not in (None, used), what="another web server")
+    wait_until(lambda: responds(stack), what="the home page", every_s=0.1)
+    return stack.pids()["web"]
+
+
 @pytest.mark.parametrize(
     ("name", "seeds"),
     [
@@ -45,9 +58,8 @@ FILES = ("results.csv", "results.json", "results.parquet", "replications.csv", "
         *(pytest.param(name, experiment["seeds"], marks=pytest.mark.soak) for name, experiment in EXPERIMENTS.items()),
     ],
 )
-def test_web_server_memory_is_bounded_for_large_experiments(stack, name, seeds):
-    visitor, web = Visitor(stack), stack.pids()["web"]
-    forget_peak(web)
+def test_web_server_memory_is_bounded_for_large_experiments(stack, fresh_web, name, seeds):
+    visitor, web = Visitor(stack), fresh_web
     path = f"/api/experiments/{visitor.post('/api/experiments/', EXPERIMENTS[name] | {'seeds': seeds})['id']}/"
     found = wait_until(lambda: (now := visitor.json(path))["state"] in FINAL and now, 600, every_s=0.5)
     assert found["state"] == "done" and found["answer"]["sentence"], found["error"]

@@ -9,7 +9,7 @@ from pathlib import Path
 from threading import Event, Thread
 from urllib.error import HTTPError
 
-from tests.stack import alive, children, family, peak_mb, wait_until
+from tests.stack import Visitor, alive, children, family, peak_mb, wait_until
 
 WEB_MB = 400
 FINAL = ("done", "failed", "budget", "cancelled")
@@ -25,6 +25,12 @@ def response(request, *arguments):
         with error:
             body = error.read()
         return error.code, json.loads(body) if body.startswith(b"{") else body
+
+
+def responds(stack):
+    """A visitor, if the web server serves the home page."""
+    with suppress(OSError):
+        return Visitor(stack)
 
 
 def ended(visitor, path):
