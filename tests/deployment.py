@@ -37,17 +37,17 @@ class Client:
     def __init__(self, stack: Stack, token: str = "") -> None:
         self.stack, self.token, self.cookies = stack, token, SimpleCookie()
 
-    def send(self, method: str, path: str, body: str | None = None, media: str = "application/json") -> Reply:
-        headers = {"Host": HOST, "X-Forwarded-Proto": "https", "X-Forwarded-For": "192.0.2.1", "Content-Type": media}
+    def send(self, method: str, path: str, body: str | None = None, media: str = "application/json", **headers: str) -> Reply:
+        usual = {"Host": HOST, "X-Forwarded-Proto": "https", "X-Forwarded-For": "192.0.2.1", "Content-Type": media}
         with closing(HTTPConnection("127.0.0.1", self.stack.port, timeout=WAIT_S)) as connection:
-            connection.request(method, path, body, headers | self._credentials())
+            connection.request(method, path, body, usual | self._credentials() | headers)
             response = connection.getresponse()
             for cookie in response.headers.get_all("Set-Cookie", ()):
                 self.cookies.load(cookie)
             return Reply(response.status, response.headers, response.read().decode(errors="replace"))
 
-    def get(self, path: str) -> Reply:
-        return self.send("GET", path)
+    def get(self, path: str, **headers: str) -> Reply:
+        return self.send("GET", path, **headers)
 
     def post(self, path: str, **body: object) -> Reply:
         return self.send("POST", path, json.dumps(body))

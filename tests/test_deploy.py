@@ -145,7 +145,7 @@ STEPS = """
 import django
 from django.conf import settings
 from django.core.management import CommandError, call_command
-# Hashing and compressing the static files is slow, and runs/test_deployed.py checks it.
+# Hashing and compressing the static files is slow, and test_deployment_users.py checks it.
 settings.STORAGES["staticfiles"]["BACKEND"] = "django.contrib.staticfiles.storage.StaticFilesStorage"
 django.setup()
 from django.contrib.auth.models import User

@@ -1,4 +1,4 @@
-"""Several users of one deployment, reached by its host name: sharing, API tokens and course progress."""
+"""One deployment on PostgreSQL, reached by its host name: TLS, probes, sharing, API tokens, course progress and a database outage."""
 
 import csv
 import json
@@ -11,19 +11,22 @@ from websockets.sync.client import connect
 
 from simulator.scenarios.course import library
 from tests.deployment import HOST, SITE, Client, create_accounts, deploy
-from tests.stack import WAIT_S
+from tests.stack import WAIT_S, wait_until
 from tests.web.html_files import content_of
 
 pytestmark = [pytest.mark.proof, pytest.mark.stack]
 
 DOCUMENT = {"format": "distviz-scenario/1", "system": "paxos", "duration_s": 1}
 CRASH = {"at_ns": 0, "action": {"kind": "crash", "target": "acceptor-1"}}
+WITHOUT_TLS = {"X-Forwarded-Proto": "http"}
+OTHER_HOST = "other.example"
+IMPORT = re.compile(r"""^(?:import|export)\b(?:[^"';]*\bfrom)?\s*["']([^"']+)["'];""", re.MULTILINE)
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory):
+def site(postgres, tmp_path_factory):
     """It still sets an option that no longer exists."""
-    stack = deploy(tmp_path_factory.mktemp("deployment") / "var", DISTVIZ_PRIVATE_TRACES="1")
+    stack = deploy(tmp_path_factory.mktemp("deployment") / "var", DATABASE_URL=postgres.url, DISTVIZ_PRIVATE_TRACES="1")
     yield stack
     stack.stop()
 
@@ -53,6 +56,51 @@ def watch(site, run: str) -> str:
 
 def test_other_accounts_of_the_machine_cannot_read_the_data(site):
     assert stat.S_IMODE(site.var.stat().st_mode) == 0o700
+
+
+def test_pages_come_over_tls_alone_with_a_strict_policy(site):
+    assert Client(site).get("/", **WITHOUT_TLS).headers["Location"].startswith("https://")
+    page = Client(site).get("/")
+    policy = page.headers["Content-Security-Policy"]
+    assert "max-age=31536000" in page.headers["Strict-Transport-Security"]
+    assert "script-src 'self'" in policy and "unsafe" not in policy
+    assert re.search(r"/static/distviz/main\.[0-9a-f]{12}\.js", page.text)
+
+
+def test_hashed_modules_import_hashed_modules_that_exist(site):
+    modules = list((site.var / "staticfiles" / "distviz").rglob("*.????????????.js"))
+    assert len(modules) > 20
+    for module in modules:
+        for name in IMPORT.findall(module.read_text()):
+            assert re.search(r"\.[0-9a-f]{12}\.js$", name), (module.name, name)
+            assert (module.parent / name).exists(), (module.name, name)
+
+
+def test_a_probe_needs_neither_tls_nor_the_name_of_the_site(site):
+    def is_healthy() -> bool:
+        reply = Client(site).get("/healthz", Host=OTHER_HOST, **WITHOUT_TLS)
+        assert reply.status in (200, 503)
+        return reply.json() == {"database": True, "broker": True, "worker": True, "disk": True}
+
+    wait_until(is_healthy, what="a worker that responds", every_s=0.2)
+    assert Client(site).get("/metrics").status == 404, "metrics need their token"
+
+
+def test_a_request_for_another_host_gets_400_and_one_line(site):
+    earlier = len(site.lines)
+    assert Client(site).get("/", Host=OTHER_HOST).status == 400
+    wait_until(lambda: site.said(OTHER_HOST), what="the line")
+    assert Client(site).get("/accounts/login/").status == 200
+    logged = site.lines[earlier:]
+    assert sum(OTHER_HOST in line for line in logged) == 1
+    assert not any("DisallowedHost(" in line for line in logged), "a traceback shows the line that raises it"
+
+
+def test_a_stranger_looks_but_starts_nothing(site):
+    stranger = Client(site)
+    assert stranger.get("/accounts/login/").status == 200
+    refused = stranger.post("/api/runs/", scenario="calm")
+    assert refused.status == 403 and "CSRF" not in refused.json()["error"]
 
 
 def test_a_link_opens_the_run_only_while_it_is_shared(site, users):
@@ -132,3 +180,31 @@ def test_two_learners_have_separate_progress(site, users):
     assert list_answers(lab_computer.sign_in("bob")) == [{concept: wrong}]
     lab_computer.send("DELETE", "/api/course/progress/")
     assert list_answers(ada, bob) == [{concept: question.answer}, {}]
+
+
+def test_a_hunt_and_an_experiment_complete_on_postgresql(users):
+    ada = users[0]
+    hunt = ada.post("/api/hunts/", document=DOCUMENT, seeds=4).json()
+    axes = [{"path": "backups.on", "values": [False, True]}]
+    experiment = ada.post("/api/experiments/", scenario="mapreduce-slow-disk", axes=axes, seeds=2).json()
+    for path in (f"/api/hunts/{hunt['id']}/", f"/api/experiments/{experiment['id']}/"):
+        ada.wait_until_done(path)
+        assert ada.get(path).json()["done"] == 4
+
+
+def test_pages_return_503_during_database_outage_and_recover(users, postgres):
+    ada, paths = users[0], ("/", "/runs/", "/nowhere/", "/api/runs/")
+    export = f"/api/runs/{finish_run(ada, seed=4)}/series.csv"
+    before = ada.get(export)
+    assert before.status == 200
+    assert {ada.get("/nowhere/").status for _ in range(10)} == {404}
+    postgres.stop()
+    try:
+        during_outage = {path: ada.get(path).status for path in paths}
+    finally:
+        postgres.start()
+    assert during_outage == dict.fromkeys(paths, 503)
+    assert {ada.get("/nowhere/").status for _ in range(20)} == {404}
+    assert {ada.get(export).text for _ in range(20)} == {before.text}
+    assert ada.get("/").status == 200
+    finish_run(ada, seed=5)

@@ -21,7 +21,7 @@ from simulator.studies.hunt import search as hunt
 from tests.proof import soak_seeds
 from tests.runs.conftest import BUG, PROTOCOL
 from tests.studies.experiments import grid
-from tests.stack import Stack, Visitor, wait_until
+from tests.stack import Stack, Visitor, alive, family, wait_until
 
 pytestmark = pytest.mark.stack
 LAST_MOMENT_S = 0.6
@@ -211,7 +211,10 @@ def test_a_run_and_an_experiment_resume_when_everything_is_restarted_in_their_mi
     run = start(visitor, 3)
     wait_until(lambda: visitor.json(f"/api/runs/{run}/")["segments"] > 3, what="the first segments")
     done = progress(visitor, key)["done"]
+    everybody = family(own.process.pid)
     own.stop()
+    assert len(everybody) >= 7 and own.process.returncode == 0
+    wait_until(lambda: not any(map(alive, everybody)), what="everybody to be gone")
     own.start()
     assert progress(visitor, key)["done"] >= done, "what was done is kept"
     assert_whole(visitor, finished(visitor, run), digests(3))

@@ -15,19 +15,17 @@ import pytest
 from simulator.scenarios.document import parse
 from simulator.studies.hunt import search as hunt
 from tests.postgres import Postgres
-from tests.proof import proof_seeds, soak_seeds
-from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
-from tests.runs.jobs.watching import response
-from tests.runs.test_kills import FINAL, LAST_MOMENT_S, MEASURED, WANTED, assert_whole, digests, finished, serial, start
+from tests.proof import soak_seeds
+from tests.runs.conftest import BUG, PROTOCOL
+from tests.runs.test_kills import FINAL, LAST_MOMENT_S, MEASURED, WANTED, assert_whole, digests, serial, start
 from tests.stack import Stack, Visitor, wait_until
 
 pytestmark = pytest.mark.stack
 ROUNDS = 20
 KILLS = 5
-"""Kills per round, 100 in a soak; the proof has two. Each round also restarts Valkey and PostgreSQL once."""
+"""Kills per round, 100 in all. Each round also restarts Valkey and PostgreSQL once."""
 SEEDS = 300
 RUN_SEEDS = (1, 3)
-PATHS = ("/", "/runs/", "/nowhere/", "/api/runs/")
 
 
 @pytest.fixture(scope="module")
@@ -108,29 +106,12 @@ def kill(victims: Iterable[int | None]) -> bool:
     return hit
 
 
-@pytest.mark.proof
-def test_pages_return_503_during_database_outage_and_recover(own, postgres):
-    person = Visitor(own).become_administrator()
-    run = finished(person, person.post("/api/runs/", {"document": DOCUMENT})["id"])
-    export = f"/api/runs/{run['id']}/series.csv"
-    whole = person.get(export)
-    assert {response(person.get, "/nowhere/")[0] for _ in range(10)} == {404}
-    postgres.stop()
-    during_outage = {path: response(person.get, path)[0] for path in PATHS}
-    postgres.start()
-    assert during_outage == dict.fromkeys(PATHS, 503)
-    assert {response(person.get, "/nowhere/")[0] for _ in range(20)} == {404}
-    assert {person.get(export) for _ in range(20)} == {whole}
-    assert person.get("/")
-
-
-@pytest.mark.parametrize("seeds", [*proof_seeds(1), *soak_seeds(ROUNDS, pieces=ROUNDS)])
-def test_results_are_intact_after_kills_and_restarts(own, postgres, searched, seeds, request):
+@pytest.mark.parametrize("seeds", soak_seeds(ROUNDS, pieces=ROUNDS))
+def test_results_are_intact_after_kills_and_restarts(own, postgres, searched, seeds):
     (seed,) = seeds
     chance = random.Random(seed)
     blows = ["valkey", "postgres", "worker", "children"]
-    if request.node.get_closest_marker("soak"):
-        blows += chance.choices(("child", "children"), k=KILLS - 2)
+    blows += chance.choices(("child", "children"), k=KILLS - 2)
     chance.shuffle(blows)
     visitor = Visitor(own)
     work = Work(visitor)
