@@ -38,7 +38,7 @@ def test_load_balancing_notebook():
     assert p99_ms[0] > p99_ms[1] > p99_ms[2]
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_custom_protocol_notebook():
     outputs = executed("custom_protocol")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}

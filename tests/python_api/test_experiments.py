@@ -1,9 +1,6 @@
 """`distviz.experiment` on local cores: its estimates against theory and recounts, its display, and its errors."""
 
 import json
-import os
-import subprocess
-import sys
 from math import exp, factorial, log, sqrt
 from statistics import fmean, stdev
 from xml.etree import ElementTree
@@ -15,7 +12,6 @@ import distviz
 from simulator.python_api import pool
 from tests.own_folder import opened
 from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments
-from tests.stack import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarning")]
 
@@ -44,7 +40,7 @@ def ring_scenario(**more):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("sizing", "custom system", "resampled log")
+@pytest.mark.soak_except("sizing", "custom system")
 @pytest.mark.parametrize("name", CASES)
 def test_two_processes_give_the_results_of_one(name, ring, tmp_path, monkeypatch):
     sent, submit, steps = [], pool.Pool._in_worker, []
@@ -244,22 +240,6 @@ def test_bad_arguments_of_a_result_get_one_sentence(grid, tmp_path):
     ):
         with pytest.raises(distviz.DistvizError, match=message):
             call()
-
-
-@pytest.mark.proof
-def test_a_script_with_its_own_system_needs_no_django_settings(tmp_path):
-    script = f"""
-import pathlib, sys, distviz
-from tests.python_api.experiment_cases import RING, queued_log
-exec(RING.replace("@actors(", "@actors(key='own_ring', "))
-assert distviz.experiment(cast, {{"nodes": [3, 5]}}, seeds=40, jobs=2).cells["metrics.lap_ms"] == [60, 100]
-found = distviz.experiment(queued_log(pathlib.Path({str(tmp_path)!r})), sizing=dict(low=1, high=4, below_ms=900), seeds=5, jobs=1)
-assert "server" in found.summary["changes"][0]["title"] and found.html() and found._repr_html_()
-from django.conf import settings
-assert not settings.configured and not {{"simulator.runs.models", "celery", "redis"}} & set(sys.modules)
-"""
-    environment = {name: value for name, value in os.environ.items() if name != "DJANGO_SETTINGS_MODULE"}
-    subprocess.run([sys.executable, "-W", "error::RuntimeWarning", "-c", script], cwd=ROOT, env=environment, check=True)
 
 
 def test_charts_and_reports_give_a_strategy_its_colour(grid):

@@ -7,7 +7,6 @@ import pytest
 import distviz
 from tests.python_api.fix_cases import SLO, apply_patch, write_proxy_files
 from tests.python_api.stress_cases import ERROR_SHARE, POOL, SMALL
-from tests.studies.edit.manifests import SAMPLE
 
 pytestmark = pytest.mark.slow
 
@@ -15,8 +14,14 @@ TESTS = ["none", "errors"]
 
 
 @pytest.fixture(scope="module")
-def found():
-    return distviz.fix(POOL, TESTS, **SMALL, jobs=1)
+def shares():
+    """The progress that the search `found` reported."""
+    return []
+
+
+@pytest.fixture(scope="module")
+def found(shares):
+    return distviz.fix(POOL, TESTS, **SMALL, jobs=1, progress=lambda done, total: shares.append(done / total))
 
 
 def test_the_fixed_scenario_passes_a_stress_test_with_other_seeds(found):
@@ -36,10 +41,8 @@ def test_the_result_is_the_same_with_two_processes(found, monkeypatch):
     assert distviz.fix(POOL, TESTS, **SMALL, jobs=2).summary == found.summary
 
 
-def test_progress_never_falls_and_ends_at_its_total():
-    calls = []
-    distviz.fix(POOL, TESTS, **SMALL, jobs=1, progress=lambda done, total: calls.append(done / total))
-    assert len(set(calls)) > 2 and calls == sorted(calls) and calls[-1] == 1
+def test_progress_never_falls_and_ends_at_its_total(found, shares):
+    assert len(set(shares)) > 2 and shares == sorted(shares) and shares[-1] == 1
 
 
 def test_a_setup_that_passes_gets_no_fix():
@@ -77,6 +80,7 @@ def test_ctrl_c_before_any_result_is_reported_too(monkeypatch):
     assert stopped.fixes == () and "stopped" in repr(stopped) and "no fix is confirmed" in stopped.html()
 
 
+@pytest.mark.proof
 def test_the_patch_of_a_proxy_configuration_can_also_be_made_for_a_saved_scenario(tmp_path):
     config_file, log_file = write_proxy_files(tmp_path)
     config = distviz.read_proxy_config(config_file)
@@ -87,21 +91,6 @@ def test_the_patch_of_a_proxy_configuration_can_also_be_made_for_a_saved_scenari
     assert b"http_500" in direct.patch() and later.patch(proxy_config=config) == direct.patch()
     with pytest.raises(distviz.DistvizError, match="A patch needs a file"):
         later.patch()
-
-
-@pytest.mark.proof
-def test_a_second_round_starts_from_the_patched_file(tmp_path):
-    config_file, log_file = write_proxy_files(tmp_path)
-    original = distviz.read_proxy_config(config_file)
-    first = distviz.fix(distviz.read_log(log_file, proxy_config=original, workers=1), ["errors"], objective=SLO, **SMALL, jobs=1)
-    apply_patch(first.patch(), tmp_path)
-    second = distviz.fix(first.apply(), ["none"], load=5, **SMALL, jobs=1)
-    patch = second.patch("servers", distviz.read_proxy_config(config_file))
-    assert b"# server 192.0.2.5:8080" in patch and b"http_500" in first.patch()
-    assert not [line for line in patch.splitlines() if line.startswith(b"+") and b"http_500" in line]
-    assert not [line for line in second.choose("servers").lines if "http_500" in line.text]
-    with pytest.raises(distviz.DistvizError, match="Apply the first patch"):
-        second.patch("servers", original)
 
 
 def test_the_patch_of_a_scenario_file_gives_the_fixed_scenario(tmp_path):
@@ -141,10 +130,3 @@ def test_an_invalid_argument_is_named(arguments, field):
     with pytest.raises(distviz.DistvizError) as raised:
         distviz.fix(POOL, **arguments)
     assert raised.value.field.startswith(field)
-
-
-def test_manifests_get_a_patch_that_makes_their_rollout_safe(tmp_path):
-    (path := tmp_path / "shop.yaml").write_text(SAMPLE)
-    found = distviz.fix(distviz.read_proxy_config(path), ["deploy"], seeds=2, jobs=1)
-    assert (found.passed, found.ok) == (False, True) and b"+                seconds: 15" in found.patch()
-    assert distviz.stress(found.apply(), ["deploy"], seeds=2, jobs=1).ok

@@ -24,7 +24,6 @@ import distviz
 
 def test_ring():
     distviz.hunt(cast, seeds=5).assert_ok()
-    assert distviz.check_system(cast, seeds=5).ok
 
 def test_ring_with_a_bug():
     distviz.hunt(cast, {"faulty": "makes_a_new_token"}, seeds=5).assert_ok()

@@ -30,12 +30,14 @@ repr(check(simulate("store-sequential"))), repr(hunt("paxos-duel", seeds=2))
 repr(compare("calm", ["random", "round_robin"], options={"duration_s": 2, "warm_up_s": 0}))
 repr(experiment("calm", {"strategy.name": ["random", "round_robin"]}, options={"duration_s": 2, "warm_up_s": 0}, jobs=1))
 repr(simulate(read_log("requests.csv", proxy_config=read_proxy_config("nginx.conf"))))
+sized = experiment(read_log("requests.csv"), sizing=dict(low=1, high=2, below_ms=900), seeds=5, jobs=1)
+sized.html(), sized._repr_html_()
 repr(read_traces("traces.json")), repr(read_compose("compose.yaml"))
 simulate("paxos-duel")._repr_html_()
 assert state() == before, [pair for pair in zip(before, state()) if pair[0] != pair[1]]
 assert gc.get_freeze_count()  # a run that froze and unfroze would never free earlier ones
 from django.conf import settings
-assert not settings.configured and not {"celery", "redis", "sqlite3", "psycopg"} & set(sys.modules)
+assert not settings.configured and not {"simulator.runs.models", "celery", "redis", "sqlite3", "psycopg"} & set(sys.modules)
 """
 MISTAKES = """
 import distviz
@@ -55,14 +57,15 @@ def python(tmp_path):
         (tmp_path / name).write_text(text)
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("DJANGO_", "DISTVIZ_", "OPENBLAS_"))}
     environment = kept | {"PYTHONPATH": str(ROOT)}
-    return lambda *arguments: subprocess.run(
-        [sys.executable, *arguments], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False
+    return lambda *arguments, **variables: subprocess.run(
+        [sys.executable, *arguments], cwd=tmp_path, env=environment | variables, capture_output=True, text=True, check=False
     )
 
 
 @pytest.mark.proof
-def test_importing_and_using_it_changes_nothing_in_the_process(python):
-    done = python("-c", NO_SIDE_EFFECTS)
+def test_importing_and_using_it_changes_nothing_in_the_process(python, tmp_path):
+    theirs = {"DJANGO_SETTINGS_MODULE": "their.settings", "DATABASE_URL": "mysql://nowhere"}
+    done = python("-c", NO_SIDE_EFFECTS, **theirs, DISTVIZ_VAR=str(tmp_path / "data"), TMPDIR=str(tmp_path))
     assert (done.returncode, done.stdout, done.stderr) == (0, "", ""), done.stderr
 
 

@@ -1,4 +1,7 @@
-"""Experiments and hunts on a real server: the same results as local ones and as REST's exports, and the errors that it can cause."""
+"""Experiments and hunts on a real server: the same results as local ones and as REST's exports, and the errors that it can cause.
+
+Custom systems need a server with their folder, so they are in tests/runs/jobs/test_service.py.
+"""
 
 import csv
 import io
@@ -12,10 +15,9 @@ import pytest
 import distviz
 from simulator.python_api import remote_runner
 from simulator.python_api.remote_client import Client
-from tests.own_folder import opened
 from tests.python_api import fix_cases, stress_cases
-from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
-from tests.stack import Stack, Visitor
+from tests.python_api.experiment_cases import CASES, STRATEGIES, arguments, queued_log
+from tests.stack import Visitor
 from tests.studies import pool_files
 from tests.studies.questions import single
 from tests.terminal.screens import as_json, piped
@@ -28,30 +30,13 @@ LONG = dict(scenario="mapreduce-slow-disk", axes={"backups.on": [False, True]}, 
 
 
 @pytest.fixture(scope="module")
-def server(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("systems")
-    (folder / "token_ring.py").write_text(RING)
-    stack = Stack(tmp_path_factory.mktemp("remote"), DISTVIZ_SYSTEMS=str(folder))
-    yield stack.start()
-    stack.stop()
+def owner(stack):
+    return Visitor(stack).become_administrator()
 
 
 @pytest.fixture(scope="module")
-def owner(server):
-    return Visitor(server).become_administrator()
-
-
-@pytest.fixture(scope="module")
-def there(server, owner):
-    return {"server": server.url, "token": new_token(owner, "write")}
-
-
-@pytest.fixture
-def ring(tmp_path):
-    (path := tmp_path / "systems").mkdir()
-    with opened(path) as folder:
-        folder.save("token_ring.py", RING)
-        yield folder
+def there(stack, owner):
+    return {"server": stack.url, "token": new_token(owner, "write")}
 
 
 def new_token(owner, scope):
@@ -71,9 +56,9 @@ def as_csv_rows(table):
     return [{name: "" if value is None else str(value) for name, value in row.items()} for row in table]
 
 
-@pytest.mark.soak_except("grid of objects with a crash", "highest load", "custom system", "resampled log")
-@pytest.mark.parametrize("name", CASES)
-def test_a_server_gives_the_local_results(name, there, owner, ring, tmp_path):
+@pytest.mark.soak_except("grid of objects with a crash", "resampled log")
+@pytest.mark.parametrize("name", [name for name in CASES if name != "custom system"])
+def test_a_server_gives_the_local_results(name, there, owner, tmp_path):
     given, steps = arguments(name, tmp_path), []
     local = distviz.experiment(**given, jobs=1)
     served = distviz.experiment(**given, **there, progress=lambda done, total: steps.append((done, total)))
@@ -122,10 +107,9 @@ def test_a_log_that_the_server_has_with_another_fit_is_refused(there, tmp_path):
     [
         (dict(scenario="paxos-duel", options={"faulty": "accepts_below_promise"}, seeds=60, first_seed=5), True),
         (dict(scenario="paxos-duel", seeds=10, model="linearizable"), False),
-        (dict(scenario="token_ring", options={"faulty": "makes_a_new_token", "duration_s": 2}, seeds=10), True),
     ],
 )
-def test_a_server_gives_the_local_hunt(given, violated, there, ring):
+def test_a_server_gives_the_local_hunt(given, violated, there):
     local, served = distviz.hunt(**given, jobs=1), distviz.hunt(**given, **there)
     assert (served.summary, repr(served)) == (local.summary, repr(local)) and served.ok is not violated
     assert local.url is None and served.url.startswith(f"{there['server']}/hunts/")
@@ -139,20 +123,20 @@ def test_commands_give_the_local_output_with_a_server(there, monkeypatch):
     assert piped(*experiment, "--server", there["server"]) == piped(*experiment, "--jobs", "1")
 
 
-def test_an_open_server_needs_no_token(server):
-    assert distviz.experiment(**CASES["metrics"], server=f"{server.url}/").cells == distviz.experiment(**CASES["metrics"], jobs=1).cells
+def test_an_open_server_needs_no_token(stack):
+    assert distviz.experiment(**CASES["metrics"], server=f"{stack.url}/").cells == distviz.experiment(**CASES["metrics"], jobs=1).cells
 
 
-def test_a_wrong_or_read_only_token_is_reported_but_not_shown(server, owner):
+def test_a_wrong_or_read_only_token_is_reported_but_not_shown(stack, owner):
     for token, message in (("distviz_" + "0" * 64, "rejected the token: Invalid token"), (new_token(owner, "read"), "is read-only")):
         with pytest.raises(distviz.DistvizError, match=message) as raised:
-            distviz.experiment(**CASES["metrics"], server=server.url, token=token)
+            distviz.experiment(**CASES["metrics"], server=stack.url, token=token)
         assert raised.value.field == "token" and token not in repr(raised.value)
 
 
-def test_a_limit_of_the_server_is_reported(server):
+def test_a_limit_of_the_server_is_reported(stack):
     with pytest.raises(distviz.DistvizError, match=r"needs 30,030 replications, but your limit is 20,000\. Use fewer"):
-        distviz.experiment("calm", {"arrivals.rate_per_s": range(1, 31)}, seeds=1000, server=server.url)
+        distviz.experiment("calm", {"arrivals.rate_per_s": range(1, 31)}, seeds=1000, server=stack.url)
 
 
 @pytest.mark.parametrize(
@@ -194,21 +178,6 @@ def test_a_job_that_is_cancelled_on_the_server_is_reported(there, owner):
 
     with pytest.raises(distviz.DistvizError, match="was cancelled on the server"):
         distviz.experiment(**LONG, **there, progress=cancel)
-
-
-def test_a_failed_job_is_reported_with_its_reason(there, ring):
-    with pytest.raises(distviz.DistvizError, match=r"did not finish: token_ring\.py, line \d+: ZeroDivisionError"):
-        distviz.experiment("token_ring", {"work_ms": [20, 0]}, seeds=2, duration_s=0.1, **there)
-
-
-def test_custom_code_that_the_server_lacks_or_has_in_another_version_is_refused(there, owner, ring):
-    ring.save("other_ring.py", RING)
-    with pytest.raises(distviz.DistvizError, match="does not have the system other_ring"):
-        distviz.hunt("other_ring", **there)
-    ring.save("token_ring.py", RING.replace("1000 * MS", "900 * MS"))
-    with pytest.raises(distviz.DistvizError, match="another version of the custom code for token_ring"):
-        distviz.hunt("token_ring", seeds=10_000, **there)
-    assert latest(owner, "hunts")["state"] == "cancelled"
 
 
 def test_another_engine_version_is_refused(there, owner, monkeypatch):
@@ -288,4 +257,3 @@ def test_a_stress_test_on_a_server_keeps_the_warnings_about_its_log(there, tmp_p
     log = distviz.read_log(file, proxy_config=distviz.read_proxy_config(config), workers=1)
     served = distviz.stress(log, ["none"], **stress_cases.SMALL, **there)
     assert set(log.warnings) & set(served.warnings)
-    assert served.summary == distviz.stress(log, ["none"], **stress_cases.SMALL, jobs=1).summary

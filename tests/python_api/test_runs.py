@@ -15,6 +15,7 @@ pytestmark = pytest.mark.slow
 SHORT = {"duration_s": 5, "warm_up_s": 0}
 
 
+@pytest.mark.soak_except("multi_paxos", "paxos", "raft", "load_balancer", "architecture", "map_reduce")
 @pytest.mark.quick_rows("multi_paxos", "paxos", "raft")
 @pytest.mark.parametrize("system", sorted(registered()))
 def test_every_table_of_every_system_converts(system):

@@ -1,10 +1,6 @@
-"""The stage from Python: equal to the server's file, without side effects, for every source of a run, and within its limits."""
+"""The stage from Python: equal to the server's file, for every source of a run, and within its limits."""
 
-import json
-import os
 import stat
-import subprocess
-import sys
 from dataclasses import fields
 from html.parser import HTMLParser
 
@@ -27,14 +23,6 @@ from tests.web.html_files import content_of, segments_of
 # ruff: noqa: F811
 
 SHORT = {"duration_s": 2, "warm_up_s": 0}
-ALONE = """
-import json, os, distviz
-environment = dict(os.environ)
-page = distviz.simulate("raft-first-election").html()
-from django.apps import apps
-from django.conf import settings
-print(json.dumps([page[:15], apps.ready, settings.configured, environment == dict(os.environ)]))
-"""
 
 
 def without_server(page_data: dict) -> dict:
@@ -81,21 +69,6 @@ def test_every_interface_warns_of_a_skipped_action(monkeypatch):
 @pytest.mark.parametrize(("model", "plain"), [(Run, RunData), (Comparison, ComparisonData)])
 def test_the_models_can_be_passed_as_plain_data(model, plain):
     assert [field.name for field in fields(plain) if not hasattr(model, field.name)] == []
-
-
-@pytest.mark.proof
-def test_user_process_and_folders_are_untouched(tmp_path):
-    theirs = {
-        "DJANGO_SETTINGS_MODULE": "their.settings",
-        "DATABASE_URL": "mysql://nowhere",
-        "DISTVIZ_VAR": str(tmp_path / "data"),
-        "TMPDIR": str(tmp_path),
-        "PYTHONPATH": os.getcwd(),
-    }
-    done = subprocess.run([sys.executable, "-c", ALONE], env=os.environ | theirs, cwd=tmp_path, capture_output=True, text=True, check=False)
-    assert done.stderr == ""
-    assert json.loads(done.stdout) == ["<!doctype html>", False, False, True]
-    assert list(tmp_path.iterdir()) == []
 
 
 @pytest.mark.proof

@@ -72,9 +72,5 @@ except SystemExit as exit:
 """
 
 
-def test_a_stage_needs_only_a_scenario_a_seed_and_a_journal():
-    python(WITHOUT_DJANGO + STAGE)
-
-
-def test_the_python_api_and_a_failing_command_need_no_django():
-    assert python(WITHOUT_DJANGO + API) == "1\n"
+def test_the_stage_the_python_api_and_a_failing_command_need_no_django():
+    assert python(WITHOUT_DJANGO + STAGE + API) == "1\n"

@@ -11,8 +11,10 @@ from pathlib import Path
 import pytest
 from django.core.management import call_command
 
+import distviz
 from simulator.runs.runs import long_runs
-from tests.own_folder import example
+from tests.own_folder import example, opened
+from tests.python_api.experiment_cases import RING as MEASURED_RING
 from tests.runs.jobs.watching import WEB_MB, Peaks, ended, impatient, response, small_run_finishes
 from tests.stack import Stack, Visitor, alive, children, wait_until
 
@@ -131,6 +133,7 @@ def test_long_runs_queue_without_blocking_short_run(own):
     wait_until(lambda: not blocked(own.jobs()))
 
 
+@pytest.mark.soak_except("hangs")
 @pytest.mark.parametrize(("clients", "message"), [(GROWS, "Memory limit reached"), (HANGS, None)], ids=["grows", "hangs"])
 def test_a_hunt_is_bounded_and_can_be_cancelled(own, clients, message):
     visitor = Visitor(own)
@@ -214,3 +217,29 @@ def test_saved_code_is_hot_reloaded(own, systems):
     assert third["state"] == "failed" and third["error"].startswith("token_ring.py, line 52: AttributeError")
     assert run_ring(RING)["digest"] == first["digest"]
     assert {name: own.pids()[name] for name in ("web", "worker")} == {name: before[name] for name in ("web", "worker")}
+
+
+@pytest.fixture
+def local_systems(systems, tmp_path):
+    """This process's folder of custom systems. It has a ring that the server has too."""
+    (systems / "measured_ring.py").write_text(MEASURED_RING)
+    with opened(tmp_path) as folder:
+        folder.save("measured_ring.py", MEASURED_RING)
+        yield folder
+
+
+def test_python_gets_the_local_results_of_a_custom_system_or_the_reason_of_its_failure(own, local_systems):
+    given = {"scenario": "measured_ring", "seeds": 2, "duration_s": 2}
+    local = distviz.experiment(**given, axes={"nodes": [3, 5]}, jobs=1)
+    assert distviz.experiment(**given, axes={"nodes": [3, 5]}, server=own.url).summary == local.summary
+    with pytest.raises(distviz.DistvizError, match=r"did not finish: measured_ring\.py, line \d+: ZeroDivisionError"):
+        distviz.experiment("measured_ring", {"work_ms": [20, 0]}, seeds=2, duration_s=0.1, server=own.url)
+
+
+def test_python_refuses_custom_code_that_the_server_lacks_or_has_in_another_version(own, local_systems):
+    local_systems.save("other_ring.py", MEASURED_RING)
+    with pytest.raises(distviz.DistvizError, match="does not have the system other_ring"):
+        distviz.hunt("other_ring", server=own.url)
+    local_systems.save("measured_ring.py", MEASURED_RING.replace("1000 * MS", "900 * MS"))
+    with pytest.raises(distviz.DistvizError, match="another version of the custom code for measured_ring"):
+        distviz.hunt("measured_ring", seeds=2, server=own.url)
