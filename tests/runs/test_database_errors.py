@@ -37,8 +37,8 @@ def test_prepare_creates_the_folders_of_a_deployment(tmp_path, settings, monkeyp
     [
         (["prepare"], "file/var", "x", "The folder {var} cannot be created: Not a directory."),
         (["prepare"], "file/var", "", "Set SECRET_KEY, or make {var}/secret_key readable and writable"),
-        (["clearsessions"], "damaged", "x", "The database {var}/db.sqlite3 cannot be used: file is not a database."),
-        (["clearsessions"], "missing", "x", "The database {var}/db.sqlite3 has not been prepared: run `distviz prepare`"),
+        (["clearsessions", "--skip-checks"], "damaged", "x", "The database {var}/db.sqlite3 cannot be used: file is not a database."),
+        (["clearsessions", "--skip-checks"], "missing", "x", "The database {var}/db.sqlite3 has not been prepared: run `distviz prepare`"),
         (["backup", "{var}/copy"], "empty", "x", "The database {var}/db.sqlite3 has not been prepared: run `distviz prepare`"),
     ],
 )

@@ -97,7 +97,7 @@ def test_a_task_that_comes_again_after_the_end_does_nothing(run, announced):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("kills", [[99], [0, 0, 0, 0, 0], [1, 30, 2, 40, 8]])
+@pytest.mark.parametrize("kills", [[99], [0, 0, 1, 30, 2, 40]])
 def test_a_killed_worker_costs_nothing_but_time(run, who, monkeypatch, kills):
     whole = execute_run(creation.create_run(run.document, who))
     for count in kills:

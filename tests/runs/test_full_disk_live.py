@@ -13,7 +13,7 @@ import pytest
 from simulator.runs.disk.reserve import MB, disk_of, size_of
 from tests.stack import Stack, Visitor, wait_until
 
-pytestmark = [pytest.mark.stack, pytest.mark.proof]
+pytestmark = [pytest.mark.stack, pytest.mark.soak]
 
 SUDO = ["sudo", "--non-interactive"] if os.environ.get("MOUNT_WITH_SUDO") == "1" else []
 SMALL = {"scenario": "raft-first-election"}

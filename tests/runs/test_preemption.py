@@ -147,7 +147,7 @@ def test_a_run_whose_past_is_expensive_does_not_give_way(broker, parent, monkeyp
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("load_balancer", "paxos", "map_reduce")
+@pytest.mark.soak_except("load_balancer", "paxos")
 @pytest.mark.parametrize("system", system_keys())
 def test_a_preempted_branch_equals_an_uninterrupted_one(broker, who, system):
     document = min((one for one in builtin().values() if one.system == system and one.actions), key=lambda one: one.order).document()

@@ -211,7 +211,7 @@ def test_identical_branch_is_not_recomputed(run, who, queued):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("0", "1", "2")
+@pytest.mark.soak_except("0")
 @pytest.mark.parametrize("seed", range(5))
 def test_all_traces_complete_under_random_interleavings(who, other, queued, monkeypatch, seed):
     chance, made = random.Random(seed), []

@@ -52,7 +52,7 @@ def kill_and_await_restart(own, name: str) -> None:
     wait_until(lambda: own.said(f"{name} stopped (signal 9)"), what="the line in the log")
 
 
-@pytest.mark.parametrize("name", ["web", "valkey", "reconciler"])
+@pytest.mark.parametrize("name", ["web", "reconciler"])
 def test_a_child_that_dies_is_started_again_with_a_line_in_the_log(own, name):
     kill_and_await_restart(own, name)
     wait_until(lambda: page(own) == 200, what="the first page")

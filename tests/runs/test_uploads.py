@@ -29,7 +29,7 @@ def in_a_job(shared_process):
         yield
 
 
-@pytest.mark.parametrize("content", [LOG, gzip.compress(LOG, mtime=0)])
+@pytest.mark.parametrize("content", [LOG, gzip.compress(LOG, mtime=0)], ids=["plain", "gzip"])
 def test_a_job_gives_the_same_preview(in_a_job, who, content):
     here = Context().run(preview_recording, io.BytesIO(content), "log.csv", None, who)  # outside the request, so without a job
     assert preview_recording(io.BytesIO(content), "log.csv", None, who) == here

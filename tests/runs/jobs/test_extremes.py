@@ -71,8 +71,7 @@ def stop(visitor, label, path, seconds):
     assert response(visitor.get, path.removeprefix("/api"))[0] == 200, label
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("raft-0")
+@pytest.mark.soak
 @pytest.mark.parametrize("piece", range(PIECES))
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
 def test_each_option_at_its_bounds(bounded, system, piece):
