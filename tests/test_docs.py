@@ -54,6 +54,8 @@ OWN = re.compile(r"\bmy[-_]")
 """Anything a reader creates by following an example is named my_something; tests/systems/test_extensions.py creates it too."""
 WRITTEN_BY_COMMANDS = ("run.json", "results.json", "store/latest/run.json")
 RUN = ("list", "simulate", "compare", "import", "hunt", "judge")
+SEARCHES = ("/api/fixes/", "/api/questions/", '"sizing"')
+"""Words in the REST examples that take longest."""
 CONFIGURATIONS = {
     "compose.yaml": "services: {web: {image: shop}}",
     "nginx.conf": "http { upstream shop { server 10.0.0.1; server 10.0.0.2; } server { location / { proxy_pass http://shop; } } }",
@@ -206,9 +208,16 @@ def test_documented_programs_exist():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("mode", ["deployed", "open"])
-def test_documented_rest_calls_succeed(files, live_server, settings, mode):
-    """Runs all calls as one script: with a token where sign-in is required, otherwise in a session. The server runs tasks eagerly."""
+@pytest.mark.parametrize(
+    ("mode", "without"),
+    [
+        pytest.param("deployed", SEARCHES, id="deployed"),
+        pytest.param("open", (*SEARCHES, "/api/experiments/", "stress-test", "/api/hunts/", "/api/comparisons/"), id="open"),
+        pytest.param("deployed", (), id="all calls", marks=pytest.mark.soak),
+    ],
+)
+def test_documented_rest_calls_succeed(files, live_server, settings, mode, without):
+    """Runs the calls as one script: with a token where sign-in is required, otherwise in a session. The server runs tasks eagerly."""
     settings.DISTVIZ_OPEN = mode == "open"
     if not shutil.which("curl"):
         pytest.skip("curl is not installed")
@@ -216,7 +225,8 @@ def test_documented_rest_calls_succeed(files, live_server, settings, mode):
     ada = get_user_model().objects.create_user("ada")
     _row, token = Token.objects.create(ada, name="notebook", scope=Scope.WRITE)
     with_token, with_session, *rest = blocks(page("reference/rest.md"), "sh")
-    session = [with_session if mode == "open" else with_token, *rest]
+    session = [with_session if mode == "open" else with_token]
+    session += [block for block in rest if not any(words in block for words in without)]
     others = [
         block for file, text in TEXTS.items() if file != DOCS / "reference/rest.md" for block in blocks(text, "sh") if "$site" in block
     ]

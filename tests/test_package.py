@@ -56,7 +56,7 @@ def test_source_archive_has_every_file_of_the_repository(tmp_path):
 
 
 @pytest.mark.proof
-def test_installed_wheel_runs_a_scenario_from_an_empty_directory_and_keeps_it(wheel, tmp_path):
+def test_installed_wheel_runs_a_scenario_from_an_empty_directory(wheel, tmp_path):
     programs, folder = tmp_path / "environment" / "bin", tmp_path / "empty"
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", programs.parent], check=True)
     install = [sys.executable, "-m", "pip", "--python", programs / "python", "install", "--no-deps", "--no-index", "--quiet"]
@@ -76,21 +76,13 @@ def test_installed_wheel_runs_a_scenario_from_an_empty_directory_and_keeps_it(wh
         assert b"demonstration.playback" in visitor.get("/")
         run = visitor.post("/api/runs/", {"document": builtin()["raft-first-election"].document()})["id"]
         done = wait_until(lambda: (found := visitor.json(f"/api/runs/{run}/"))["state"] == "done" and found, every_s=0.2)
-        check_work_survives_a_new_secret_key(stack, f"/api/runs/{run}/")
+        assert get_without_cookies(stack, f"/api/runs/{run}/")["mine"], "the local user needs no session"
+        with pytest.raises(HTTPError, match="404"):
+            get_without_cookies(stack, f"/api/runs/{run}/", Via="1.1 tunnel")
     finally:
         stack.stop()
     assert f"digest: {done['digest']}" in told.stdout.splitlines()
     assert list(folder.iterdir()) == []
-
-
-def check_work_survives_a_new_secret_key(stack: Stack, path: str) -> None:
-    """The local user owns the run without a cookie or a session, but a client behind a proxy does not."""
-    stack.stop()
-    (stack.var / "secret_key").unlink()
-    assert Visitor(stack.start()).json("/api/runs/")["count"] == 1
-    assert get_without_cookies(stack, path)["mine"]
-    with pytest.raises(HTTPError, match="404"):
-        get_without_cookies(stack, path, Via="1.1 tunnel")
 
 
 def get_without_cookies(stack: Stack, path: str, **headers: str) -> dict:

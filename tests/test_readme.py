@@ -19,6 +19,7 @@ def test_an_excerpt_keeps_the_order_and_marks_every_gap(shown, matches):
     assert is_excerpt(shown, "a\nb\nc\nd\n") == matches
 
 
+@pytest.mark.proof_rows("fix")
 @pytest.mark.slow
 @pytest.mark.parametrize("command", ["stress", "fix"])
 def test_the_shown_output_is_that_of_the_shown_command(command, monkeypatch):
