@@ -24,13 +24,15 @@ def copies(
     since: str = RELEASES[0],
     until: str = LAST,
     large: bool = True,
-    quick: Sequence[str] = RELEASES,
+    quick: Sequence[str] | None = None,
     proof: Sequence[str] = (FULLEST,),
 ) -> pytest.MarkDecorator:
     """Run a test on each copy of the releases from `since` to `until`.
 
     The copies in `quick` have only the test's own markers. Of the others, those in `proof` are proofs, and the rest belong to the soak.
+    By default, `quick` has the small copies of `since` and `until`: the one that needs most migrations, and the one with most features.
     """
+    quick = (since, until) if quick is None else quick
     assert {*quick, *proof} <= set(EVERY_COPY), "a misspelt name would move its copy to the soak"
     marks = dict.fromkeys(proof, pytest.mark.proof) | dict.fromkeys(quick, ())
     names = RELEASES[RELEASES.index(since) : RELEASES.index(until) + 1]

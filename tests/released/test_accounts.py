@@ -4,7 +4,7 @@ import pytest
 from django.contrib.auth.hashers import identify_hasher
 from django.contrib.sessions.backends.db import SessionStore
 
-from tests.released.conftest import EVERY_COPY, copies
+from tests.released.conftest import copies
 from tests.released.server import PASSWORD_HASHERS, browser
 
 pytestmark = pytest.mark.slow
@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 SINCE = "fccde2f"
 
 
-@copies(since=SINCE, proof=EVERY_COPY)
+@copies(since=SINCE)
 def test_the_algorithm_of_every_stored_password_is_supported(release, settings):
     settings.PASSWORD_HASHERS = PASSWORD_HASHERS
     stored = release.rows("SELECT password FROM auth_user")

@@ -8,7 +8,7 @@ from simulator.runs.models import Run
 from tests.released.asking import post
 from tests.released.browser_modules import evaluate
 from tests.released.compare import differences
-from tests.released.conftest import FULLEST, copies
+from tests.released.conftest import copies
 
 pytestmark = pytest.mark.slow
 
@@ -23,7 +23,7 @@ return new Promise(code_link.followLinks);
 """
 
 
-@copies(since=SINCE, quick=[], proof=[SINCE, FULLEST])
+@copies(since=SINCE, quick=[], proof=[SINCE])
 def test_run_links_open_with_their_digests(server):
     for name, link in server.release.document("browser/links").items():
         made = post(server.client(), "/open/runs/", {"link": link["fragment"].removeprefix("#run=")})

@@ -7,7 +7,7 @@ import pytest
 from simulator.scenarios.challenges.document import parse
 from tests.released.asking import post
 from tests.released.compare import differences
-from tests.released.conftest import EVERY_COPY, copies
+from tests.released.conftest import copies
 
 pytestmark = pytest.mark.slow
 
@@ -18,7 +18,7 @@ def hand_ins(server, owner: str) -> list[dict]:
     return server.client(owner).get(f"/api/assignments/{server.release.kept['assignment']}/").json()["hand_ins"]
 
 
-@copies(since="fccde2f", proof=EVERY_COPY)
+@copies(since="fccde2f")
 def test_teacher_sees_all_submissions_and_student_only_their_own(server):
     stored = server.release.rows("SELECT * FROM runs_handin ORDER BY created")
     assert sorted(row["met"] for row in stored) == ([1] if server.release.name in ("shared-6212eb7e", "shared-5c6fa7dc") else [0, 1])
@@ -47,7 +47,7 @@ def test_stored_assignment_accepts_new_submission(server):
     assert len(hand_ins(server, "teacher")) == len(server.release.rows("SELECT id FROM runs_handin")) + 1
 
 
-@copies(since="fccde2f", proof=EVERY_COPY)
+@copies(since="fccde2f")
 def test_a_challenge_is_exported_and_read_unchanged(server):
     for before in server.release.documents("challenge").values():
         now = server.client("teacher").get(f"/api/challenges/{server.release.kept['challenge']}/document.json").json()

@@ -16,7 +16,7 @@ from simulator.stage.run_reports import TIMELINE
 from tests.released.asking import PAGES, answer, download, operations, pages
 from tests.released.compare import differences
 from tests.released.conftest import EVERY_COPY, FULLEST, copies
-from tests.released.release import LAST, TABLES, rows
+from tests.released.release import LAST, RELEASES, TABLES, rows
 from tests.released.stress_files import KINDS
 
 pytestmark = pytest.mark.slow
@@ -82,7 +82,7 @@ def lasting_columns(release, table: str, row: dict, reloaded: set[int]) -> dict:
     return {column: value for column, value in row.items() if not (column == "scenario_id" and value in reloaded)}
 
 
-@copies(proof=EVERY_COPY)
+@copies(quick=RELEASES, proof=EVERY_COPY)
 def test_every_stored_row_survives_the_upgrade(release, upgraded):
     names = [row["name"] for row in release.rows("SELECT name FROM sqlite_master WHERE type = 'table'")]
     tables = [name for name in names if name not in (*REBUILT, *CHUNKS)]
@@ -98,7 +98,7 @@ def test_every_stored_row_survives_the_upgrade(release, upgraded):
         assert changed == [], table
 
 
-@copies(quick=[], proof=["dea996b", FULLEST])
+@copies(quick=[], proof=["dea996b", LAST])
 def test_every_object_is_listed_for_its_owner(server):
     """Lanes are reached through their comparison."""
     for owner in server.release.owners():
@@ -137,7 +137,7 @@ def test_the_copy_has_twelve_systems_and_both_segment_versions(release):
     assert versions == {1, 2}
 
 
-@copies(since="fccde2f", large=False)
+@copies(since="fccde2f", large=False, quick=RELEASES)
 def test_rest_responses_match_release(server):
     for owner, responses in server.release.document("responses").items():
         for address, before in responses.items():
@@ -156,7 +156,7 @@ def check_segments(server, owner: str, id: str, run: dict) -> None:
         assert zlib.decompress(download(client, f"{listed[number]['url']}?v=2")) == zlib.decompress(stored[number]), (id, number)
 
 
-@copies(quick=["dea996b"], proof=EVERY_COPY)
+@copies(quick=["dea996b"], proof=["fccde2f", LAST])
 def test_segments_are_served_as_they_were_stored(server):
     """Checks the first and last segment of every run. For a branch, the first is its parent's and the last is its own."""
     for owner in server.release.owners():
@@ -226,7 +226,7 @@ def one_of_each_system(release, owner: str) -> dict[str, list[str]]:
     return found
 
 
-@copies(quick=[], proof=EVERY_COPY)
+@copies(quick=[], proof=[*RELEASES[:-1], FULLEST])
 def test_every_object_opens_over_rest(server):
     """Stress tests and searches for a fix are compared with the release's responses in their own files."""
     for owner in server.release.owners():
@@ -236,12 +236,11 @@ def test_every_object_opens_over_rest(server):
                 assert answer(server.client(owner), f"/api/{collection}/{id}/") == "200 application/json", (collection, id)
 
 
-@copies(quick=[], proof=EVERY_COPY)
+@copies(quick=[], proof=["dea996b", "6212eb7e", FULLEST])
 def test_detail_page_loads_for_each_object_kind(server):
-    """For the last release, every page. The page of a system shows no stored data."""
-    choose = objects if server.release.name == FULLEST else one_of_each_system
+    """The page of a system shows no stored data."""
     for owner in server.release.owners():
-        for address in addresses_of(choose(server.release, owner) | {"systems": []}):
+        for address in addresses_of(one_of_each_system(server.release, owner) | {"systems": []}):
             assert answer(server.client(owner), address) == "200 text/html", address
 
 

@@ -15,7 +15,8 @@ from simulator.scenarios.document import parse
 from simulator.stage import codec
 from tests.released.asking import post, upload
 from tests.released.compare import differences
-from tests.released.conftest import EVERY_COPY, FULLEST, copies
+from tests.released.conftest import FULLEST, copies
+from tests.released.release import LAST, RELEASES
 from tests.released.verdicts import report_differences
 
 pytestmark = pytest.mark.slow
@@ -37,13 +38,13 @@ def test_export_of_run_with_recording_is_unchanged(server):
     check_export(server, "recording")
 
 
-@copies(quick=[], proof=["dea996b", "fccde2f", FULLEST])
+@copies(quick=[], proof=["dea996b", LAST])
 def test_every_run_export_is_unchanged(server):
     for name in server.release.runs:
         check_export(server, name)
 
 
-@copies(proof=EVERY_COPY)
+@copies(quick=RELEASES)
 def test_the_scenario_of_every_exported_run_is_read_unchanged(release):
     """Only the targets of actions may change: the former names of nodes, such as `data_node` in GFS, are translated."""
     for name, document in release.documents("run").items():
@@ -80,13 +81,13 @@ def test_imported_run_with_recording_keeps_digest_or_reports_both(unshared):
     check_import(unshared, "recording")
 
 
-@copies(quick=[], proof=["dea996b", "6212eb7e", FULLEST])
+@copies(quick=[], proof=["dea996b", FULLEST])
 def test_every_imported_run_keeps_digest_or_reports_both(unshared):
     for name in unshared.release.runs:
         check_import(unshared, name)
 
 
-@copies(proof=EVERY_COPY)
+@copies(quick=RELEASES)
 def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
     for name in server.release.documents("scenario"):
         before = scenario_of(server.release, name)
@@ -138,7 +139,7 @@ def test_released_configurations_yield_same_pools_routes_and_deployment(server):
     assert differences(rollout["config"]["deployment"], imported["config"]["deployment"], verbatim=True) == []
 
 
-@copies(proof=EVERY_COPY)
+@copies(quick=RELEASES)
 def test_every_experiment_gives_the_same_results(server):
     if not any(server.release.folder.glob("*.experiment.json")):
         pytest.skip("this archive has no exported experiment")

@@ -4,7 +4,7 @@ import pytest
 
 from tests.front.site import serving
 from tests.released.compare import differences
-from tests.released.conftest import EVERY_COPY, copies
+from tests.released.conftest import copies
 
 STORE = """async ([{ indexedDB: { name, version, stores }, sessionStorage: session }, logs]) => {
   const request = indexedDB.open(name, version);
@@ -38,7 +38,7 @@ def blank_page(page):
         page.context.close()  # the server waits for its open connections
 
 
-@copies(since="cbe23456", quick=[], proof=EVERY_COPY)
+@copies(since="cbe23456", quick=[])
 def test_drafts_load_with_their_files_conditions_and_log(release, blank_page):
     storage = release.document("browser/editor-drafts")
     stores = storage["indexedDB"]["stores"]

@@ -39,6 +39,7 @@ def assert_owns(client: Client, work: list[tuple[str, str]]) -> None:
         assert client.get(PAGES[collection].format(key)).status_code == 200, (collection, key)
 
 
+@pytest.mark.soak_except("dea996b-expired", "6212eb7e-deleted")
 @copies(quick=[], proof=["dea996b", "6212eb7e"])
 def test_single_user_owns_data_without_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = True

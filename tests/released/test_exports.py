@@ -12,7 +12,7 @@ import pytest
 
 from tests.released.asking import download, upload
 from tests.released.compare import csv_columns, differences, table_differences
-from tests.released.conftest import FULLEST, copies
+from tests.released.conftest import copies
 from tests.released.exports import address_of
 from tests.web.parquet import columns_of
 
@@ -55,7 +55,7 @@ def export_differences(name: str, before: bytes, now: bytes, values: bool) -> li
     return [] if before == now else ["entries"]
 
 
-@copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])
+@copies(since="fccde2f", quick=[])
 def test_every_export_has_the_columns_and_rows_of_the_release(server):
     """Notebooks, verdicts and results are tested below, runs of extensions in test_extensions.py. An HTML file needs no server."""
     release, found = server.release, {}

@@ -5,7 +5,7 @@ from pathlib import Path
 from simulator.runs.models import Run
 from tests.released.asking import answer, post
 from tests.released.compare import differences
-from tests.released.conftest import FULLEST, copies
+from tests.released.conftest import copies
 from tests.released.release import LAST
 from tests.released.server import extensions
 
@@ -33,7 +33,7 @@ def runs_of_extensions(release) -> list[str]:
     return names
 
 
-@copies(since="fccde2f", quick=[], proof=["fccde2f", FULLEST])
+@copies(since="fccde2f", quick=[])
 def test_stored_runs_of_extensions_open_and_are_reproduced(server, tmp_path):
     files = files_of(server.release)
     with extensions(files, tmp_path / "systems"):

@@ -14,9 +14,8 @@ import pytest
 import distviz
 from tests.released.asking import answer, download, post
 from tests.released.compare import differences
-from tests.released.conftest import EVERY_COPY, copies
+from tests.released.conftest import copies
 from tests.released.outputs import search_differences
-from tests.released.release import LAST
 from tests.released.stress_files import POOLS_AND_ROLLOUT, PROXY_FILES, SEARCH, complete, list_addresses, list_offers, request_patch
 from tests.released.verdicts import report_differences
 
@@ -65,7 +64,7 @@ def read_settings(file: Path) -> dict:
     return {path: value for path, value in options.items() if path.startswith(SETTINGS)}
 
 
-@copies(since=SINCE, proof=EVERY_COPY)
+@copies(since=SINCE, proof=[])
 def test_results_keep_their_numbers_changes_and_verdict(server):
     for name, address in list_addresses(server.release.kept, SEARCH).items():
         before = server.release.document(f"{name}.fix")
@@ -73,7 +72,7 @@ def test_results_keep_their_numbers_changes_and_verdict(server):
         assert find_changes(before, server.client().get(f"{address}results.json").json()) == [], name
 
 
-@copies(since=SINCE, proof=EVERY_COPY)
+@copies(since=SINCE)
 def test_rest_responses_keep_their_fields(server):
     for name, address in list_addresses(server.release.kept, SEARCH).items():
         before, now = server.release.document(f"fixes/{name}.response"), server.client().get(address).json()
@@ -81,7 +80,7 @@ def test_rest_responses_keep_their_fields(server):
         assert find_changes(before, now) == [], name
 
 
-@copies(since=SINCE)
+@copies(since=SINCE, quick=[SINCE])
 def test_fixed_scenarios_are_downloaded_and_saved_unchanged(server):
     """Only the record of the proxy's file may differ, like the patch."""
     fixes = list_fixes(server.release)
@@ -95,7 +94,7 @@ def test_fixed_scenarios_are_downloaded_and_saved_unchanged(server):
 
 
 @pytest.mark.skipif(not shutil.which("patch"), reason="patch is not installed")
-@copies(since=SINCE)
+@copies(since=SINCE, quick=[SINCE])
 def test_patches_change_the_same_settings_or_are_refused(server, tmp_path):
     fixes = [(setup, address, key) for setup, address, key in list_fixes(server.release) if setup in PROXY_FILES]
     assert len(fixes) >= 2
@@ -148,7 +147,7 @@ def test_every_fix_and_rejected_candidate_opens_on_the_stage(server):
             check_stage(server, name, row, test)
 
 
-@copies(since=SINCE, quick=[], proof=[SINCE, LAST])
+@copies(since=SINCE, quick=[], proof=[SINCE])
 def test_an_unfinished_search_completes_with_a_verdict(server, tmp_path):
     before, now = server.release.document("fixes/unfinished.results"), complete(server, SEARCH, tmp_path)
     assert now["report"] and now["progress"] == 1

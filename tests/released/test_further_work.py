@@ -9,7 +9,6 @@ from simulator.runs.reconcile import reconcile
 from simulator.runs.scheduling import task_queue
 from tests.released.asking import download, post
 from tests.released.conftest import FULLEST, copies
-from tests.released.release import RELEASES
 
 
 def ends_of(server, id: str) -> list[bytes]:
@@ -24,7 +23,7 @@ def last_action(journal: list[dict]) -> dict:
     return {"at_ns": action.pop("at_ns"), "action": action}
 
 
-@copies(quick=[], proof=["dea996b", "fccde2f", FULLEST])
+@copies(quick=[], proof=["fccde2f", FULLEST])
 def test_recreating_branch_leaves_parent_unchanged(server):
     """With the same engine, the branch has the same digest and shares the stored prefix. With another, it reports the older engine
     version.
@@ -65,9 +64,9 @@ def check_completed(server, id: str) -> None:
     assert list(run.segments.order_by("number").values_list("number", flat=True)) == list(range(run.segment_count))
 
 
-@copies(large=False, quick=[], proof=RELEASES[:-1])
+@copies(large=False, quick=[], proof=["dea996b", "fccde2f", "5c6fa7dc"])
 def test_the_reconciler_completes_queued_and_half_done_runs(server):
-    """Other tests complete the work of the last release."""
+    """Other tests complete the unfinished stress tests and searches of later releases."""
     with patch.object(task_queue, "waiting", return_value=0):  # the queue in Redis was lost
         assert reconcile() == len(server.release.unfinished) + len(server.release.unfinished_experiments) > 0
     for id in server.release.unfinished:

@@ -8,7 +8,7 @@ from tests.released.asking import download
 from tests.released.conftest import copies
 from tests.released.exit_codes import exit_code
 
-pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc")]
+pytestmark = [pytest.mark.slow, copies(since="5c6fa7dc", proof=[])]
 
 
 def test_custom_lesson_passes_its_check(release):

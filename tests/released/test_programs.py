@@ -1,6 +1,6 @@
 """Programs that users wrote for the last release, in Python, in the shell and as a node, run unchanged with the recorded output.
 
-Those of the large archive use every function and command. Where it is present, most of the small copy's run only in the soak.
+Those of the large archive use every function and command, and run in the soak.
 """
 
 import json
@@ -11,7 +11,7 @@ import pytest
 from simulator.engine import ENGINE_VERSION
 from tests.released import user_programs
 from tests.released.compare import differences
-from tests.released.conftest import FULLEST, LAST_ARCHIVE, copies
+from tests.released.conftest import LAST_ARCHIVE, copies
 from tests.released.outputs import output_differences, stable_differences
 from tests.released.release import LAST, SHARED
 from tests.released.server import SETTINGS, tasks_at_once
@@ -62,27 +62,27 @@ def read_rest_output(text: str) -> dict:
     return {name: json.loads(value) for name, _, value in (line.partition(" ") for line in text.splitlines())}
 
 
-@copies(since=LAST)
+@copies(since=LAST, quick=[], proof=[LAST])
 def test_python_program_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_api")
 
 
-@copies(since=LAST, large=False, quick=[], proof=[FULLEST])
+@copies(since=LAST, large=False, quick=[], proof=[])
 def test_python_program_with_extensions_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_extensions")
 
 
-@copies(since=LAST, large=False, quick=[], proof=[FULLEST])
+@copies(since=LAST, large=False, quick=[], proof=[])
 def test_python_program_that_searches_for_a_fix_gets_the_documented_fields(release, tmp_path):
     check_python_program(release, tmp_path, "python_fix")
 
 
-@copies(since=LAST, large=False, quick=[], proof=[FULLEST])
+@copies(since=LAST, large=False, quick=[], proof=[LAST])
 def test_shell_script_and_node_get_the_recorded_exit_codes_and_output(release, tmp_path):
     check_commands(release, tmp_path, read_program(release, "commands.sh"))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 @pytest.mark.skipif(not shutil.which("patch"), reason="patch is not installed")
 @pytest.mark.parametrize("part", [pytest.param(slice(4), id="studies"), pytest.param(slice(4, None), id="others")])
 @ON_THE_ARCHIVE
@@ -92,7 +92,7 @@ def test_every_command_gets_the_recorded_exit_code_and_output(release, tmp_path,
     check_commands(release, tmp_path, "\n".join([setup, *paragraphs[part]]))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 @pytest.mark.skipif(not (shutil.which("curl") and shutil.which("jq")), reason="curl or jq is not installed")
 @ON_THE_ARCHIVE
 def test_rest_script_gets_the_recorded_output(release, live_server, settings, tmp_path):

@@ -13,7 +13,7 @@ from django.utils import translation
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from simulator.stage.reworded import reworded_sentences
-from tests.released.conftest import EVERY_COPY, FULLEST, copies
+from tests.released.conftest import FULLEST, copies
 from tests.released.release import HERE
 from tests.test_texts import SAME_IN_CHINESE
 from tests.tools.messages import CATALOGUES
@@ -42,7 +42,7 @@ def own_texts(release) -> str:
     return "".join(file.read_text(encoding="utf-8") for file in (release.folder / "extensions").glob("*.py"))
 
 
-@copies(proof=EVERY_COPY)
+@copies()
 def test_stored_results_are_translated(release):
     cells = [cell for table, columns in COLUMNS.items() for row in release.rows(f"SELECT {columns} FROM {table}") for cell in row.values()]
     stored = {text for cell in cells if isinstance(cell, str) and cell.startswith(("{", "[")) for text in templates(json.loads(cell))}

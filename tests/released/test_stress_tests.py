@@ -5,8 +5,8 @@ import pytest
 from tests.in_browser.native import Worker
 from tests.released.asking import answer, download, post
 from tests.released.compare import csv_columns, differences, table_differences
-from tests.released.conftest import EVERY_COPY, FULLEST, copies
-from tests.released.release import RELEASES
+from tests.released.conftest import copies
+from tests.released.release import LAST
 from tests.released.stress_files import KINDS, POOLS_AND_ROLLOUT, STRESS_TEST, complete, list_addresses
 from tests.released.verdicts import report_differences
 
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 SINCE = "94263520"
 
 
-@copies(since=SINCE, proof=EVERY_COPY)
+@copies(since=SINCE, proof=[])
 def test_results_keep_their_cells_and_verdict(server):
     for name, address in list_addresses(server.release.kept, STRESS_TEST).items():
         before = server.release.document(f"{name}.stress")
@@ -23,7 +23,7 @@ def test_results_keep_their_cells_and_verdict(server):
         assert report_differences(before, server.client().get(f"{address}results.json").json()) == [], name
 
 
-@copies(since=SINCE, proof=EVERY_COPY)
+@copies(since=SINCE)
 def test_rest_responses_keep_their_fields(server):
     for name, address in list_addresses(server.release.kept, STRESS_TEST).items():
         before, now = server.release.document(f"stress/{name}.response"), server.client().get(address).json()
@@ -42,7 +42,7 @@ def test_csv_files_keep_their_columns_and_numbers(server):
         assert table_differences({column: cells for column, cells in before.items() if column not in texts}, now) == [], name
 
 
-@copies(since=SINCE, quick=[], proof=[SINCE, FULLEST])
+@copies(since=SINCE, quick=[], proof=[SINCE])
 def test_every_stress_test_and_search_has_its_html_report(server):
     for kind in KINDS:
         for name, address in list_addresses(server.release.kept, kind).items():
@@ -69,7 +69,7 @@ def test_a_cell_opens_on_the_stage(server):
         check_stage(server, name)
 
 
-@copies(since=SINCE, quick=[], proof=RELEASES)
+@copies(since=SINCE, quick=[], proof=[LAST])
 def test_an_unfinished_one_completes_with_the_results_of_the_release(server, tmp_path):
     now = complete(server, STRESS_TEST, tmp_path)
     assert now["report"] and now["passed"] is not None
