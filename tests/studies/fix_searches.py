@@ -26,6 +26,7 @@ FILES = {
     product: text.replace("SERVERS", "".join(line.format(*server) for server in enumerate(SERVERS)))
     for product, (text, line) in TEMPLATES.items()
 }
+KINDS = ("strategy", "timeouts", "retries", "retry_budget", "hedging", "health_checks", "ejection", "limits", "shedding", "servers")
 
 
 @dataclass
@@ -40,6 +41,11 @@ class Search:
 
     def shares(self, row):
         return [cell.values["failed_or_late"].value for cell in next(one for one in self.result.rows if one.key == row).cells]
+
+
+def lock_all_but(*kinds):
+    """A search takes the longer the more remedies it has to try."""
+    return [kind for kind in KINDS if kind not in kinds]
 
 
 def find(document, *tests, inputs=None, **request):

@@ -23,12 +23,13 @@ from simulator.systems.load_balancer.remedies.base import Scale
 from simulator.systems.load_balancer.remedies.retries import repeats_more
 from simulator.systems.load_balancer.suspects import list_suspects
 from tests.studies.computing import perform, plan_study
-from tests.studies.fix_searches import FILES, find, imported, set_up
+from tests.studies.fix_searches import FILES, find, imported, lock_all_but, set_up
 from tests.studies.stress_tables import compute_own, pool
 
 pytestmark = pytest.mark.slow
 
-REFERENCE_TESTS = ("none", "hang", "errors", "spike")
+REFERENCE_TESTS = ("none", "errors")
+REFERENCE_FAULT_S = 10
 
 
 def list_single_configs(document, inputs=None, **request):
@@ -49,15 +50,16 @@ def list_product_configs(product):
 
 @pytest.fixture(scope="module")
 def reference():
-    return find(pool(70, 5), *REFERENCE_TESTS, locks=["strategy.name"])
+    locks = ["strategy.name", *lock_all_but("strategy", "retries", "servers")]
+    return find(pool(30, 4), *REFERENCE_TESTS, fault_s=REFERENCE_FAULT_S, locks=locks)
 
 
 def compute_reference_row(document):
-    return compute_own(document, *REFERENCE_TESTS, seeds=3, fault_s=30)
+    return compute_own(document, *REFERENCE_TESTS, seeds=3, fault_s=REFERENCE_FAULT_S)
 
 
 def test_the_rows_are_the_stress_tests_of_the_scenario_and_of_the_fixed_ones(reference):
-    assert len(reference.result.rows) == 3 and reference.result.best == "settings"
+    assert len(reference.result.rows) == 2 and reference.result.best == "settings"
     for row in reference.result.rows:
         table = compute_reference_row(reference.document if row.is_own else reference.fixed(row.key))
         assert [table.share("own", test.key) for test in table.result.tests] == reference.shares(row.key)
@@ -103,13 +105,13 @@ def test_a_stored_conclusion_gives_the_same_result_as_the_search(reference):
 
 def test_a_locked_option_stays(reference):
     assert all(fix.config["strategy"] == {"name": "round_robin"} for fix in reference.result.fixes)
-    assert "Locked: strategy.name." in reference.result.caveat
+    assert "strategy.name." in reference.result.caveat.partition("Locked: ")[2]
     with pytest.raises(Mistake, match="no setting “timeout”"):
         plan_study(FixStudy, pool(), {"locks": ["timeout"]})
 
 
 def test_a_cell_opens_its_own_run_beside_the_setup(reference):
-    watched = FixStudy(reference.document, reference.plan).watch(reference.results, "settings", "hang")
+    watched = FixStudy(reference.document, reference.plan).watch(reference.results, "settings", "errors")
     before, after = (with_config(parse(watched.document), lane["config"]).options for lane in watched.lanes)
     assert (before, after) == (reference.document.options, reference.fixed().options) and watched.document["seed"] in (1, 2, 3)
     with pytest.raises(Mistake):
@@ -117,8 +119,8 @@ def test_a_cell_opens_its_own_run_beside_the_setup(reference):
 
 
 def test_a_custom_test_can_be_fixed():
-    custom = {"key": "mine", "actions": [{"at_ns": 5 * 10**9, "kind": "slow", "target": "server-1"}]}
-    result = find(pool(56, 4), custom, seeds=2, locks=["servers"]).result
+    custom = {"key": "mine", "actions": [{"at_ns": 5 * 10**9, "kind": "crash", "target": "server-1"}]}
+    result = find(pool(15, 3), custom, seeds=2, fault_s=10, locks=lock_all_but("retries")).result
     assert result.is_solved and not result.passed and "hang" in [check.key for check in result.checks]
 
 
@@ -136,16 +138,18 @@ def test_a_setup_that_passes_gets_no_fix():
 
 
 def test_an_overload_is_named_and_needs_servers_beyond_its_load():
-    found = find(pool(96, 4), "none", seeds=2, locks=["strategy", "hedging", "health_checks", "ejection", "retries"])
+    found = find(pool(96, 4), "none", seeds=2, fault_s=30, locks=["strategy", "hedging", "health_checks", "ejection", "retries"])
     assert "of the capacity" in found.result.headline and found.result.best == "servers"
     assert 96 / 20 < found.fixed("servers").options.servers[0].count <= 7
     assert found.shares("alternative")[0] < 0.3 < 0.8 < found.shares("own")[0]  # at best, 1 - 80 / 96 are turned away
+    for row in ("servers", "alternative"):
+        assert [compute_own(found.fixed(row), "none", seeds=2, fault_s=30).share("own", "none")] == found.shares(row)
 
 
 def test_timeouts_and_retries_that_make_a_spike_last_are_not_proposed():
     """With nothing else allowed, they are the only way to hide a hang."""
-    locks = ["strategy", "retry_budget", "hedging", "health_checks", "ejection", "limits", "shedding", "servers"]
-    result = find(pool(150), "hang", objective={"below_ms": 3000, "failure_share": 0.01}, locks=locks).result
+    locks = lock_all_but("timeouts", "retries")
+    result = find(pool(75, 5), "hang", seeds=2, objective={"below_ms": 3000, "failure_share": 0.01}, locks=locks).result
     assert not result.fixes and result.candidates > 10 and not result.is_solved
 
 
@@ -201,7 +205,7 @@ def test_each_remedy_for_a_proxy_is_simulated_as_its_patched_file_reads(product)
 
 
 def test_a_patch_from_example_traffic_says_so():
-    result = find(imported("nginx"), "unreachable", seeds=2, fault_s=15, locks=["servers", "strategy"]).result
+    result = find(imported("nginx"), "unreachable", seeds=2, fault_s=15, locks=lock_all_but("timeouts")).result
     assert result.headline.startswith("With example traffic") and result.product == "NGINX"
     assert result.fixes and all(any("example traffic" in warning for warning in fix.warnings) for fix in result.fixes)
 

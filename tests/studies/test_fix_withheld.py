@@ -83,6 +83,7 @@ def test_an_http_check_needs_a_path_from_the_user_or_the_log(product):
     assert "health_checks" in sort_remedies(FILES[product], make_log(), {"health": {"path": "/ready"}})[0]
 
 
+@pytest.mark.soak_except("/healthz")
 @pytest.mark.parametrize("path", ["/", "/healthz"])
 def test_a_logged_path_is_checked_only_with_the_host_of_real_requests(path):
     log = make_log(health_path=path)
@@ -113,6 +114,7 @@ def test_the_only_server_gets_no_check():
     assert not [key for key in menu if "health" in key or "ejection" in key] and shapes.ONLY_SERVER in withheld
 
 
+@pytest.mark.soak_except("no_passive_checks")
 @pytest.mark.parametrize("key", ["no_passive_checks", "many_fails", "brief_fail_timeout"])
 def test_a_pool_that_keeps_trying_a_dead_host_gets_a_short_connect_timeout(key):
     assert not is_offered(imported("nginx"), key) and is_offered(imported("nginx"), "connect_timeout", key)

@@ -98,7 +98,7 @@ def test_no_strategy_is_recommended_for_an_undecided_test():
     assert not compute(import_pool(*[""] * 10), "none", "slow", fault_s=30).recommended
 
 
-@pytest.mark.slow
+@pytest.mark.proof
 def test_a_log_without_queueing_only_bounds_the_workers(tmp_path):
     path = tmp_path / "requests.csv"
     path.write_text("time,duration_ms\n" + "".join(f"{1_700_000_000 + row / 30:.3f},{80 + row * 7 % 41}\n" for row in range(3000)))

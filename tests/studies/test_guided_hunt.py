@@ -138,8 +138,7 @@ def test_a_lost_promise_shrinks_to_a_few_actions_with_a_restart():
     assert play.simulate(parse(minimization.scheduled(document, shrinking).document()))["breaches"][0]["property"] == found["property"]
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("record-append-lease_is_not_waited_out-80")
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("key", "bug", "seeds"), [("paxos-duel", "promise_is_not_persisted", 300), ("record-append", "lease_is_not_waited_out", 80)]
 )

@@ -15,7 +15,7 @@ from simulator.studies.stress.balancer.shape import has_one_server, is_single_po
 from simulator.studies.stress.verdict.balancer.names import describe_size
 from simulator.systems.load_balancer.remedies.health import list_remedies
 from tests.importers.proxies.sites import caddy, haproxy, traefik
-from tests.studies.fix_searches import FILES, find, imported, set_up
+from tests.studies.fix_searches import FILES, find, imported, lock_all_but, set_up
 from tests.studies.pool_shapes import ONE_SERVER, TCP, import_text, write_one_server
 from tests.studies.stress_tables import compute, plan_details, pool
 
@@ -91,6 +91,7 @@ def test_a_request_that_waits_for_a_restart_is_not_late():
     assert after.share("own", "deploy") == 0 and after.share("own", "crash") > 0.4
 
 
+@pytest.mark.soak_except("haproxy")
 @pytest.mark.parametrize("product", ["caddy", "haproxy"])
 def test_the_fix_for_one_server_bridges_a_restart_and_adds_nothing_else(product):
     result = find(import_text(write_one_server(product), pool(10, [{"count": 1, "slots": 8}]))).result
@@ -102,7 +103,7 @@ def test_the_fix_for_one_server_bridges_a_restart_and_adds_nothing_else(product)
 @pytest.mark.soak_except("caddy")
 @pytest.mark.parametrize("product", ["caddy", "traefik", "envoy"])
 def test_waiting_that_may_pile_up_requests_at_a_busy_server_is_only_the_alternative(product):
-    result = find(import_text(write_one_server(product))).result
+    result = find(import_text(write_one_server(product)), "deploy", seeds=2, locks=lock_all_but("retries")).result
     assert not result.fixes and [change.key for change in result.alternative.changes] == ["bridge_restart"]
 
 
@@ -213,8 +214,9 @@ def test_the_existing_checks_of_a_tcp_pool_may_become_more_frequent():
     assert "health_interval" in list_settings(import_text(haproxy(mode="tcp", server="check inter 30s")))[0]
 
 
+@pytest.mark.proof
 def test_a_search_without_a_fix_names_what_it_withheld():
-    result = find(import_text(FILES["nginx"]), "errors", locks=["strategy", "retries"]).result
+    result = find(import_text(FILES["nginx"]), "errors", seeds=2, fault_s=6, locks=["strategy", "retries"]).result
     assert not result.fixes and GUESSED_RATE in result.caveat
 
 

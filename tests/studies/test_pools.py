@@ -141,7 +141,7 @@ def test_a_finished_search_is_concluded_from_what_is_stored(load):
     assert sum(group["count"] for group in study.watch(stored, "pool-2", "crash").document["config"]["servers"]) == 2
 
 
-@pytest.mark.slow
+@pytest.mark.proof
 def test_the_verdict_says_why_nothing_could_be_tried_for_a_pool(load):
     text = TRAEFIK.replace("service: api\n", "service: api\n      middlewares: [elsewhere]\n")
     reason = conclude(FixStudy, load(text, "api").document).withheld[-1]

@@ -18,7 +18,7 @@ from simulator.studies.stress.balancer.routes import add_up_route, list_class_li
 from simulator.studies.stress.study import StressStudy
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.totals import count_totals
-from tests.studies.fix_searches import find
+from tests.studies.fix_searches import find, lock_all_but
 from tests.studies.stress_tables import compute, plan_details, pool
 from tests.systems.load_balancer.faulty_runs import finish
 from tests.systems.load_balancer.twins import Recording
@@ -143,7 +143,8 @@ def test_a_handful_of_requests_does_not_reject_a_fix():
 
 @pytest.mark.slow
 def test_a_search_counts_by_route():
-    result = find(pool(rate=40, servers=ROOMY, routes=[{"timeout_ms": 1000}], classes=EXPORTS), "none").result
+    document = pool(rate=40, servers=ROOMY, routes=[{"timeout_ms": 1000}], classes=EXPORTS)
+    result = find(document, "none", locks=lock_all_but("timeouts")).result
     cell = result.rows[0].cells[0]
     assert [route.state for route in cell.routes] == ["pass", "fail"] and cell.mark and result.passed is False
     assert result.report.table("routes")

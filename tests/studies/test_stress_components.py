@@ -35,6 +35,7 @@ def queued(attempts: int) -> dict:
     return scenario(parts, objective=SLO)
 
 
+@pytest.mark.soak_except("back-one_down", "system-none")
 @pytest.mark.parametrize(("row", "test"), [("back", "one_down"), ("back", "slow"), ("front", "errors"), ("system", "none")])
 def test_a_cell_is_the_mean_of_ordinary_runs_of_its_watched_scenario(row, test):
     found = stress(two_tiers(1), test, first_seed=7)

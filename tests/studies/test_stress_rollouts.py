@@ -206,6 +206,7 @@ def test_a_rollout_that_only_retries_save_is_not_safe(field, pre_stop_s, on_sigt
     assert field in result.report.headline
 
 
+@pytest.mark.soak_except("limits0-retries0", "limits2-retries2")
 @pytest.mark.parametrize(("limits", "retries"), [({}, {}), ({"max_surge": 6}, RETRIES), ({"max_surge": 3}, RETRIES)])
 def test_a_large_deployment_drops_requests_as_it_would_at_its_real_size(limits, retries, monkeypatch):
     document = deployment({"pre_stop_s": 5} | limits, replicas=24, rate=240, options={"retries": retries})

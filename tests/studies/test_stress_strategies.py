@@ -34,7 +34,7 @@ def recount(scenario, late_ms):
     return sum(row["outcome"] != "ok" or row["done_ns"] - row["sent_ns"] > late_ns for row in known), len(known)
 
 
-@pytest.mark.soak_except("none", "hang", "deploy", "spike")
+@pytest.mark.soak_except("hang", "spike")
 @pytest.mark.parametrize("test", ["none", "crash", "unreachable", "hang", "slow", "errors", "deploy", "spike"])
 def test_a_cell_pools_ordinary_runs_of_the_scenario_that_it_opens(reference, test):
     watched = reference.watch("power_of_two", test)

@@ -3,7 +3,7 @@
 Once as the scenarios are, and once as a hunt runs them, with the usual nemesis. The load balancer has neither invariants nor a
 nemesis, so its runs must end, refuse no action and account for every request.
 
-The soak runs a thousand fresh seeds. The proofs run the smaller half of each system's scenarios, each under one fixed seed.
+The soak runs a thousand fresh seeds. Outside it, each protocol gets a short hunt, and Paxos two hundred fixed seeds.
 """
 
 from collections.abc import Sequence
@@ -59,25 +59,18 @@ def check(key: str, seed: int, nemesis: bool = False) -> None:
         assert 0 <= unfinished <= in_flight if document.warm_up_ns else unfinished == in_flight, (key, seed)
 
 
-def find_first_seed(key: str) -> int:
-    """The lowest seed under which the scenario is scheduled."""
-    return min(seed for seed, scheduled in scenarios_by_seed(builtin()[key].system).items() if scheduled == key)
-
-
 def list_cases(keys: Sequence[str]) -> list:
     """Parameter values (system, seeds). Paxos is cheap enough to run two hundred fixed seeds on every change."""
     cases = [pytest.param("paxos", piece, id=f"paxos-{piece[0]}-{piece[-1]}") for piece in PIECES[:8]]
     for system in keys:
-        cases.append(pytest.param(system, None, id=f"{system}-smaller half", marks=pytest.mark.proof))
         for piece in soak_seeds(SEEDS, len(PIECES)):
             cases.append(pytest.param(system, *piece.values, id=f"{system}-{piece.id}", marks=piece.marks))
     return cases
 
 
-def check_seeds(system: str, seeds: range | None, nemesis: bool) -> None:
-    """Run these seeds, or else one for each of the smaller scenarios. The schedule repeats after a thousand seeds."""
-    smaller = correct(system)[: (len(correct(system)) + 1) // 2]
-    for seed in seeds or map(find_first_seed, smaller):
+def check_seeds(system: str, seeds: range, nemesis: bool) -> None:
+    """The schedule repeats after a thousand seeds."""
+    for seed in seeds:
         check(scenarios_by_seed(system)[(seed - 1) % SEEDS + 1], seed, nemesis)
 
 

@@ -112,6 +112,7 @@ def test_one_replica_cannot_scale_in_and_carries_all_traffic():
     assert [place.text for place in result.findings[0].lines] == ["replicas: 1"]
 
 
+@pytest.mark.soak_except("traefik", "alb")
 @pytest.mark.parametrize(
     ("route", "name"),
     [

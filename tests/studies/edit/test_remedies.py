@@ -104,7 +104,7 @@ def find_note(case):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except(*(CASES.keys() - {"nginx-dump", "haproxy-pools"}))
+@pytest.mark.soak_except(*(CASES.keys() - {"nginx-folder", "nginx-dump", "haproxy-pools"}))
 @pytest.mark.parametrize("case", CASES)
 def test_a_remedy_improves_its_cell_and_makes_nothing_worse(case):
     (files, test), note = CASES[case], find_note(case)
