@@ -6,18 +6,11 @@ import subprocess
 import sys
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple
 
-from tests.terminal.screens import ESCAPE
+from tests.terminal.screens import ESCAPE, Result
 
 ROOT = Path(__file__).parents[2]
 ENVIRONMENT = {"TERM": "xterm", "COLUMNS": "100", "NO_COLOR": "", "PYTHONUTF8": "1"}
-
-
-class Result(NamedTuple):
-    code: int
-    out: str
-    err: str
 
 
 def start(words, stdout, stderr, python=(), **environment) -> subprocess.Popen:

@@ -5,11 +5,20 @@ import os
 import re
 import shlex
 from io import StringIO
+from typing import NamedTuple
 from unittest.mock import patch
 
 from django.core.management import call_command
 
+from simulator.terminal.command import CommandError
+
 ESCAPE = re.compile(r"\x1b\[[0-9;]*m")
+
+
+class Result(NamedTuple):
+    code: int
+    out: str
+    err: str
 
 
 class Terminal(StringIO):
@@ -42,6 +51,19 @@ def piped(*words) -> str:
     return out.getvalue()
 
 
+def call(*words) -> Result:
+    """The exit code that a process would have, and both streams."""
+    out, err, code = StringIO(), StringIO(), 0
+    try:
+        call_command(*map(str, words), stdout=out, stderr=err)
+    except CommandError as error:
+        code = error.returncode
+        err.write(str(error))
+    except SystemExit as end:
+        code = end.code
+    return Result(code, out.getvalue(), err.getvalue())
+
+
 def as_json(*words):
     return json.loads(piped(*words, "--json"))
 
@@ -49,6 +71,11 @@ def as_json(*words):
 def flat(text: str) -> str:
     """The text with its wrapped lines joined."""
     return " ".join(text.split())
+
+
+def count_lines_beside_diff(text: str) -> int:
+    diff = re.search(r"(?ms)^ +--- a/.*^ +\+[^\n]*\n(?: {5}[^\n]*\n)*", text)[0]
+    return len(text.strip().splitlines()) - len(diff.splitlines())
 
 
 def figure(text: str, label: str) -> str:

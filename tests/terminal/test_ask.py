@@ -7,8 +7,7 @@ import pytest
 import distviz
 from simulator.terminal.command import CommandError
 from tests.studies.questions import single
-from tests.terminal.processes import run
-from tests.terminal.screens import as_json, flat, piped, shown, suggested
+from tests.terminal.screens import as_json, call, flat, piped, shown, suggested
 
 pytestmark = pytest.mark.slow
 
@@ -47,7 +46,7 @@ def traces(tmp_path):
     ],
 )
 def test_the_exit_code_tells_a_good_answer_from_a_bad_or_open_one_and_from_invalid_input(diagram, words, code, text):
-    result = run("ask", diagram, *words, "--jobs", "2")
+    result = call("ask", diagram, *words, "--jobs", "1")
     assert result.code == code, result.err
     assert text in flat(result.err if code == 2 else result.out)
 

@@ -7,7 +7,7 @@ import pytest
 from simulator.terminal.brief_report import MAX_LINES
 from simulator.terminal.example_files import read_example
 from tests.studies.pool_files import NGINX
-from tests.terminal.screens import as_json, flat, piped, row, shown, suggested
+from tests.terminal.screens import as_json, count_lines_beside_diff, flat, piped, row, shown, suggested
 
 pytestmark = pytest.mark.slow
 
@@ -32,15 +32,14 @@ def test_a_stress_test_of_one_pool_fits(sample, has_log, screen):
     assert len(screen("stress", *sample[: 4 if has_log else 2], *QUICK).strip().splitlines()) <= MAX_LINES
 
 
-@pytest.mark.parametrize("has_log", [pytest.param(True, marks=pytest.mark.soak), False])
-def test_a_fix_of_one_pool_fits_apart_from_its_diff(sample, has_log):
-    text = shown("fix", *sample[: 4 if has_log else 2], *QUICK)
-    diff = re.search(r"(?ms)^ +--- a/.*^ +\+[^\n]*\n(?: {5}[^\n]*\n)*", text)[0]
-    assert len(text.strip().splitlines()) - len(diff.splitlines()) <= MAX_LINES
+@pytest.mark.soak
+@pytest.mark.parametrize("has_log", [True, False])
+def test_a_fix_for_all_tests_fits_apart_from_its_diff(sample, has_log):
+    assert count_lines_beside_diff(shown("fix", *sample[: 4 if has_log else 2], *QUICK)) <= MAX_LINES
 
 
 def test_verbosity_2_has_every_warning_and_cause(sample):
-    words = ("stress", *sample[:2], *QUICK)
+    words = ("stress", *sample[:2], "--tests", "none,hang,errors", *QUICK)
     report, text = as_json(*words)["report"], flat(piped(*words, "-v", "2"))
     causes = [finding["title"] for finding in report["findings"]]
     assert report["warnings"] and causes and all(sentence in text for sentence in (*report["warnings"], *causes))

@@ -1,4 +1,7 @@
-"""Each command of the shared folder's cases with ordinary configurations gives its right value."""
+"""Each command of the shared folder's cases with ordinary configurations gives its right value.
+
+Those that take long are in the soak. tests/studies has smaller tests of the same rules.
+"""
 
 import json
 import re
@@ -72,12 +75,14 @@ def test_every_case_has_a_test():
     assert tested == set(read_commands())
 
 
+@pytest.mark.soak
 def test_1_the_pool_of_the_catch_all_route_is_tested_and_named():
     status, result = run("1")
     assert status in (0, 1) and "shop" in result["rows"][0]["title"]
     assert "3 servers" in json.dumps(result["rows"][0])
 
 
+@pytest.mark.soak
 def test_2_an_unused_upstream_is_not_patched():
     result, changed = run_fix("2")
     assert "1 server" in result["rows"][0]["note"]
@@ -95,11 +100,11 @@ def test_4_two_servers_that_fail_over_at_once_pass_a_crash():
 
 @pytest.mark.soak
 def test_5_the_only_server_gets_no_health_check():
-    """tests/studies/test_fix_withheld.py shows this without a search."""
     result, changed = run_fix("5")
     assert not result["fixes"] and not changed and "single point of failure" in result["headline"]
 
 
+@pytest.mark.soak
 def test_6_a_tcp_pool_has_no_test_with_a_status():
     keys = [test["key"] for test in run("6")[1]["tests"]]
     assert "crash" in keys and "errors" not in keys
@@ -115,6 +120,7 @@ def test_7b_an_upstream_that_was_not_read_gets_no_patch():
     assert run("7b", "--patch", "fix.patch")[0] == 2 and not Path("fix.patch").exists()
 
 
+@pytest.mark.soak
 def test_8_an_invented_ingress_controller_gets_no_verdict_and_no_fix():
     _status, result = run("8")
     entrance = next(row for row in result["rows"] if "entrance" in row["title"])
@@ -124,17 +130,20 @@ def test_8_an_invented_ingress_controller_gets_no_verdict_and_no_fix():
     assert not re.search("entrance|clients", json.dumps(changes))
 
 
+@pytest.mark.soak
 def test_9a_caddy_bridges_a_restart():
     result, changed = run_fix("9a", "--seeds", "3")
     assert float(re.search(r"\+lb_try_duration (\d+)s", "\n".join(changed))[1]) > 3
     assert result["is_solved"] and get_share(result, "settings", "own") == 0
 
 
+@pytest.mark.soak
 def test_9b_envoy_gets_a_longer_route_timeout():
     result, changed = run_fix("9b")
     assert float(re.search(r"\+timeout: (\d+)s", "\n".join(changed))[1]) > 20 and result["is_solved"]
 
 
+@pytest.mark.soak
 def test_9c_clients_of_one_network_are_spread():
     result, changed = run_fix("9c")
     assert changed == ["-ip_hash;", "+hash $remote_addr consistent;"] and get_share(result, "settings", "none") == 0

@@ -7,26 +7,33 @@ import re
 import signal
 import subprocess
 from copy import deepcopy
-from io import StringIO
 
 import pytest
-from django.core.management import call_command
 
 import distviz
 from simulator.studies.fix.study import FixStudy
+from simulator.terminal.brief_report import MAX_LINES
 from simulator.terminal.command import CommandError
 from simulator.terminal.example_files import read_example
 from tests.manual_pages import blocks, page
 from tests.python_api.fix_cases import SLO, apply_patch, write_proxy_files
 from tests.python_api.stress_cases import POOL, SMALL, SMALL_FLAGS
-from tests.terminal.processes import read, run, start
-from tests.terminal.screens import as_json, flat, piped, shown, suggested
+from tests.studies.fix_searches import lock_all_but
+from tests.terminal.processes import read, start
+from tests.terminal.screens import as_json, call, count_lines_beside_diff, flat, piped, shown, suggested
 from tests.tools.example_log import write_log
 
 pytestmark = pytest.mark.slow
 
 QUICK = (*SMALL_FLAGS, "--jobs", "1")
 ERRORS = ("--tests", "errors", *QUICK)
+
+
+def allow_only(*kinds) -> list[str]:
+    return [f"--lock={kind}" for kind in lock_all_but(*kinds)]
+
+
+RETRIES = (*ERRORS, *allow_only("retries"))
 TWO_FIXES = ("--tests", "errors,spike", "--load", "3", *QUICK)
 
 
@@ -70,7 +77,7 @@ def read_folder(folder) -> dict[str, bytes]:
 def test_the_printed_command_applies_the_patch_and_the_stress_test_then_passes(proxy, tmp_path):
     before = read_folder(tmp_path)
     assert as_json("stress", *proxy, *ERRORS)["passed"] is False
-    result = run("fix", *proxy, *ERRORS, "--patch", tmp_path / "my fix.patch")
+    result = call("fix", *proxy, *ERRORS, "--patch", tmp_path / "my fix.patch")
     assert result.code == 0, result.err
     assert before.items() < read_folder(tmp_path).items()
     assert re.search(r"(?m)^ +\+ +proxy_next_upstream .*http_500", result.out) and "# all of it" not in result.out
@@ -99,27 +106,25 @@ def test_the_patch_of_a_diagram_is_for_its_scenario_file(tmp_path):
 
 
 def test_no_patch_is_written_for_a_setup_that_passes(pool, tmp_path):
-    result = run("fix", pool, "--tests", "none", *QUICK, "--patch", tmp_path / "fix.patch")
+    result = call("fix", pool, "--tests", "none", *QUICK, "--patch", tmp_path / "fix.patch")
     assert result.code == 0 and "nothing to change, so no patch was written" in result.err
     assert not (tmp_path / "fix.patch").exists()
 
 
 def test_the_exit_code_is_1_if_no_fix_passes(pool):
-    result = run("fix", pool, "--tests", "none", "--objective", "p99 <= 1 ms", *QUICK)
+    result = call("fix", pool, "--tests", "none", "--objective", "p99 <= 1 ms", *QUICK, *allow_only("strategy", "servers"))
     assert result.code == 1 and "check the SLO against your service times" in flat(result.out)
 
 
 def test_the_exit_code_is_that_of_the_saved_fix(pool, tmp_path):
-    out = StringIO()
-    call_command("fix", pool, *TWO_FIXES, stdout=StringIO())  # it would exit for any code but 0
-    with pytest.raises(SystemExit) as ending:
-        call_command("fix", pool, *TWO_FIXES, "--save-scenario", tmp_path / "fixed.json", stdout=out, stderr=StringIO())
-    assert ending.value.code == 1 and "Fix A comes first, because it needs no more servers." in flat(out.getvalue())
+    assert call("fix", pool, *TWO_FIXES).code == 0
+    saved = call("fix", pool, *TWO_FIXES, "--save-scenario", tmp_path / "fixed.json")
+    assert saved.code == 1 and "Fix A comes first, because it needs no more servers." in flat(saved.out)
 
 
 def test_an_alternative_is_saved_only_when_it_is_named(pool, tmp_path):
     """Under overload, a limit turns late responses into errors."""
-    words = ("fix", pool, "--tests", "none", "--load", "4.8", "--lock", "servers", *QUICK)
+    words = ("fix", pool, "--tests", "none", "--load", "4.8", *QUICK, *allow_only("limits", "shedding"))
     result = as_json(*words, "--save-scenario", tmp_path / "default.json")
     assert result["alternative"]["warnings"] and not result["fixes"]
     assert not (tmp_path / "default.json").exists()
@@ -128,7 +133,7 @@ def test_an_alternative_is_saved_only_when_it_is_named(pool, tmp_path):
 
 
 def test_the_saved_scenario_has_the_slo_that_it_was_fixed_for(pool, tmp_path):
-    piped("fix", pool, *ERRORS, "--objective", "p99 <= 2500 ms", "--save-scenario", tmp_path / "fixed.json")
+    piped("fix", pool, *RETRIES, "--objective", "p99 <= 2500 ms", "--save-scenario", tmp_path / "fixed.json")
     assert json.loads((tmp_path / "fixed.json").read_bytes())["objective"]["below_ms"] == 2500
 
 
@@ -138,7 +143,7 @@ def test_a_log_of_other_servers_is_doubted_beside_the_headline(proxy, tmp_path):
 
 
 def test_the_exit_code_is_1_if_the_chosen_fix_does_not_exist(pool, tmp_path):
-    result = run("fix", pool, *ERRORS, "--fix", "servers", "--lock", "servers", "--save-scenario", tmp_path / "fixed.json")
+    result = call("fix", pool, *RETRIES, "--fix", "servers", "--save-scenario", tmp_path / "fixed.json")
     assert result.code == 1 and "no fix with more servers, so no scenario was written" in result.err
 
 
@@ -153,10 +158,8 @@ def test_every_option_reaches_the_request_and_the_files_equal_those_of_python(po
 
 
 def test_a_permission_may_be_spelled_as_results_show_it(pool):
-    assert as_json("fix", pool, *ERRORS, "--allow", "no_affinity", "--allow", "short-timeouts")["request"]["allow"] == [
-        "no_affinity",
-        "short_timeouts",
-    ]
+    result = as_json("fix", pool, "--tests", "none", *QUICK, "--allow", "no_affinity", "--allow", "short-timeouts")
+    assert result["request"]["allow"] == ["no_affinity", "short_timeouts"]
 
 
 def test_a_failing_stress_test_suggests_the_search_with_its_tests(pool):
@@ -170,15 +173,18 @@ def test_only_a_failing_load_balancer_run_suggests_the_search(scenario, is_sugge
     assert (["fix", scenario] in suggested(shown("simulate", scenario, "--no-causes"))) == is_suggested
 
 
-def test_the_suggested_command_saves_the_patch(proxy, tmp_path, monkeypatch):
+def test_the_report_fits_one_screen_and_its_suggested_command_saves_the_patch(proxy, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    piped(*suggested(shown("fix", *proxy, *ERRORS))[0])
+    text = shown("fix", *proxy, *ERRORS)
+    assert count_lines_beside_diff(text) <= MAX_LINES
+    piped(*suggested(text)[0])
     assert b"http_500" in (tmp_path / "fix-settings.patch").read_bytes()
 
 
+@pytest.mark.proof
 def test_ctrl_c_reports_the_best_fix_so_far_and_writes_no_patch(pool, tmp_path):
     reading, writing = pty.openpty()
-    long_to_confirm = ("--tests", "errors", "--seeds", "100", "--fault-duration", "60")
+    long_to_confirm = ("--tests", "errors", "--seeds", "100", "--fault-duration", "60", *allow_only("retries"))
     process = start(["fix", pool, *long_to_confirm, "--patch", tmp_path / "fix.patch"], subprocess.PIPE, writing)
     os.close(writing)
     try:
@@ -255,8 +261,8 @@ def test_the_report_has_the_checks_and_says_which_fix_is_recommended_and_which_i
 
 
 def test_the_example_is_copied_and_its_log_is_reproduced(tmp_path):
-    text = flat(piped("fix", "--example", tmp_path / "shop", *ERRORS))
-    assert read_folder(tmp_path / "shop") == read_example() and "--- a/nginx.conf" in text
+    piped("fix", "--example", tmp_path / "shop", "--tests", "none", *QUICK)
+    assert read_folder(tmp_path / "shop") == read_example()
     log = distviz.read_log(tmp_path / "shop/access.log", proxy_config=distviz.read_proxy_config(tmp_path / "shop/nginx.conf"))
     assert log.summary["calibration"]["trusted"] and log.summary["calibration"]["workers"] == 2
 
@@ -272,7 +278,9 @@ def test_the_example_log_is_that_of_its_script():
     assert read_example()["access.log"] == write_log()
 
 
+@pytest.mark.proof
 def test_the_manual_quotes_the_real_report_of_the_example(tmp_path):
     report = piped("fix", "--example", tmp_path, "-v", "2").splitlines()
     (excerpt,) = (block for block in blocks(page("guides/find-a-fix.md"), "text") if "Your setup (" in block)
     assert [line for line in excerpt.splitlines() if line not in (*report, "…")] == []
+    assert any("--- a/nginx.conf" in line for line in report)

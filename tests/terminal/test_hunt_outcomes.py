@@ -22,6 +22,7 @@ pytestmark = pytest.mark.slow
 
 RING = example("add-a-system.md")
 RAISES = RING.replace('waits for the token."""', 'waits for the token."""\n        self.working = 1 // 0')
+FAILING_HUNT = ("hunt", "two_phase_commit", "--set", "duration_s=1", "--set", "faulty=forgets_too_early", "--jobs", 1)
 
 
 @pytest.fixture
@@ -94,32 +95,23 @@ def test_each_violation_is_shown_with_its_own_run(systems):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(
-    ("limit", "key", "sentence"),
-    [
-        (
-            (minimization, "TRIES_AT_MOST", 2),
-            "shrinking incomplete",
-            "Shrinking stopped at its limit of 2 attempts, so this schedule may not",
-        ),
-        ((hunt, "LONG_SCHEDULE", 0), "long schedule", "This schedule is long, although no single action can be removed."),
-    ],
-    ids=["exhausted", "long"],
-)
-def test_a_schedule_that_is_long_or_not_minimal_comes_with_advice(monkeypatch, limit, key, sentence):
-    words = ("hunt", "two_phase_commit", "--set", "duration_s=1", "--set", "faulty=forgets_too_early", "--jobs", 1, "--stop-at-first")
-    assert "For a shorter one" not in piped(*words)
-    monkeypatch.setattr(*limit)
+def test_a_schedule_that_is_not_minimal_comes_with_advice(monkeypatch):
+    monkeypatch.setattr(minimization, "TRIES_AT_MOST", 2)
+    sentence = "Shrinking stopped at its limit of 2 attempts, so this schedule may not"
     found = distviz.hunt("two_phase_commit", {"duration_s": 1, "faulty": "forgets_too_early"}, stop_at_first=True, jobs=1)
-    printed = piped(*words)
-    assert f"\n{key}: {sentence}" in printed
-    for text, remedy in (
-        (printed, "do not stop at the first failing seed"),
-        (flat(shown(*words)), "do not stop at the first failing seed"),
-        (repr(found), "do not stop at the first failing seed"),
-        (piped(*words[:-1], "--first-seed", found.failing_seed, "--seeds", 1), "hunt over more seeds"),
-    ):
-        assert sentence in text and f"For a shorter one, {remedy}:" in text
+    printed = piped(*FAILING_HUNT, "--first-seed", found.failing_seed, "--seeds", 1)
+    assert f"\nshrinking incomplete: {sentence}" in printed and "For a shorter one, hunt over more seeds:" in printed
+    for text in (flat(shown(*FAILING_HUNT, "--stop-at-first")), repr(found)):
+        assert sentence in text and "For a shorter one, do not stop at the first failing seed:" in text
+
+
+@pytest.mark.proof
+def test_only_a_long_schedule_comes_with_advice(monkeypatch):
+    assert "For a shorter one" not in piped(*FAILING_HUNT, "--stop-at-first")
+    monkeypatch.setattr(hunt, "LONG_SCHEDULE", 0)
+    printed = piped(*FAILING_HUNT, "--stop-at-first")
+    assert "\nlong schedule: This schedule is long, although no single action can be removed." in printed
+    assert "For a shorter one, do not stop at the first failing seed:" in printed
 
 
 def test_a_run_without_invariants_does_not_claim_that_they_held(systems):

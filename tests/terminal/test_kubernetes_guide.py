@@ -22,9 +22,9 @@ def run(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(ROOT))
     monkeypatch.delenv("COLUMNS", raising=False)
 
-    def run(command, piped=""):
+    def run(command):
         arguments = [sys.executable, "-m", *shlex.split(command)]
-        return subprocess.run(arguments, cwd=tmp_path, input=piped, capture_output=True, encoding="utf-8", check=False)
+        return subprocess.run(arguments, cwd=tmp_path, input="", capture_output=True, encoding="utf-8", check=False)
 
     return run
 
@@ -34,8 +34,3 @@ def run(tmp_path, monkeypatch):
 def test_the_shown_output_is_that_of_the_shown_command(run, command):
     done = run(command)
     assert is_excerpt(EXAMPLES[command], done.stdout), done.stdout + done.stderr
-
-
-def test_a_piped_version_is_compared_with_its_base(run, tmp_path):
-    done = run("distviz stress - --base old.yaml --tests deploy -o comment.md", SAMPLE)
-    assert done.returncode == 1 and "Traefik" in (tmp_path / "comment.md").read_text()

@@ -48,6 +48,7 @@ def test_each_rollout_of_several_is_named(run):
     assert "shop: The rollout is safe if" in answer and "cart: The rollout fails because" in answer
 
 
+@pytest.mark.proof
 def test_a_sleep_that_delays_a_restart_is_shown_as_the_alternative(run):
     probes = "readinessProbe: {httpGet: {port: http}, periodSeconds: 5}\nlivenessProbe: {httpGet: {port: http}}"
     output = run("fix", write_manifests(container=probes, replicas=3), "--jobs", "1")

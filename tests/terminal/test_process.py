@@ -26,7 +26,7 @@ def test_a_pipe_needs_no_rich_and_list_needs_no_system():
     assert "paxos-duel" in listed.out and not re.search(r" (numpy|pydantic|simulator\.systems\.\w+)\n", listed.err)
 
 
-@pytest.mark.soak_except("terminal", "json")
+@pytest.mark.soak_except("terminal")
 @pytest.mark.parametrize(
     ("words", "terminal"),
     [

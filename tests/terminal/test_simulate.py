@@ -10,6 +10,7 @@ from django.core.management import call_command
 from rich.cells import cell_len
 
 from simulator.scenarios.files import BUILTIN
+from tests.own_folder import example
 from tests.terminal.processes import run
 from tests.terminal.screens import as_json, figure, flat, piped, raw, row, shown, suggested, value
 
@@ -153,7 +154,6 @@ def test_only_json_is_the_same_on_a_terminal_and_in_a_pipe(words):
 
 @pytest.mark.proof
 def test_a_custom_system_has_the_same_report(tmp_path):
-    assert run("new-system", "ring_vote", "--systems", tmp_path).code == 0
-    key = json.loads(run("list", "ring_vote", "--systems", tmp_path, "--json").out)[0]["key"]
-    result = run("simulate", key, "--systems", tmp_path, terminal=True)
+    (tmp_path / "token_ring.py").write_text(example("add-a-system.md"))
+    result = run("simulate", "token-ring", "--systems", tmp_path, terminal=True)
     assert result.code == 0 and "✓ No invariant violated" in result.out and f"--systems {tmp_path} --open" in result.out

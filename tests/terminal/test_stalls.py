@@ -55,6 +55,7 @@ def test_an_infinite_loop_is_located(tmp_path, words):
     assert rest.startswith("Interrupted.\nIt was running Member.on_work_timeout on member-0, with seed 3 at ") and rest.endswith(place)
 
 
+@pytest.mark.soak
 def test_a_loop_in_a_worker_that_was_not_forked_is_located(tmp_path):
     source = with_line("while __import__('multiprocessing').parent_process(): pass") + ONLY_SPAWNED
     warning, rest = interrupted(tmp_path, source, "hunt", "--jobs", 2, "--seeds", 10**7)

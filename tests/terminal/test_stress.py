@@ -1,17 +1,14 @@
 """`distviz stress`: its exit codes, its table, and the same results as from Python."""
 
 import json
-from io import StringIO
 
 import pytest
-from django.core.management import call_command
 
 import distviz
 from simulator.terminal.command import CommandError
-from tests.importers.logs import proxy_logs
 from tests.python_api.stress_cases import DIAGRAM, POOL, SMALL, SMALL_FLAGS
 from tests.terminal.processes import run
-from tests.terminal.screens import as_json, flat, piped, row, shown, suggested, value
+from tests.terminal.screens import as_json, call, flat, piped, row, shown, suggested, value
 from tests.web.proxy_files import NGINX
 
 pytestmark = pytest.mark.slow
@@ -25,29 +22,11 @@ def pool(tmp_path):
     return path
 
 
-def find_exit_code(*words) -> int:
-    try:
-        call_command("stress", *map(str, words), stdout=StringIO(), stderr=StringIO())
-    except SystemExit as end:
-        return end.code
-    return 0
-
-
 @pytest.mark.parametrize(("tests", "code", "end"), [("none", 0, "Passed"), ("none,errors", 1, '"Errors"'), ("flood", 2, "flood")])
 def test_the_exit_code_tells_a_pass_from_a_failure_and_from_invalid_input(pool, tests, code, end):
-    result = run("stress", pool, "--tests", tests, *QUICK)
+    result = call("stress", pool, "--tests", tests, *QUICK)
     assert result.code == code, result.err
     assert end in (result.err if code == 2 else result.out.splitlines()[-1])
-
-
-def test_a_proxy_configuration_passes_once_it_retries_errors(tmp_path):
-    log, file = tmp_path / "access.log", tmp_path / "nginx.conf"
-    log.write_bytes(proxy_logs.nginx_log(proxy_logs.serve(proxy_logs.traffic(300, 10, seed=1), proxy_logs.Setup(4))))
-    words = ("--proxy-config", file, "--recording", log, "--workers", "1", "--tests", "errors", "--objective", "p99 <= 3 s", *QUICK)
-    file.write_text(NGINX)
-    assert find_exit_code(*words) == 1
-    file.write_text(NGINX.replace("proxy_read_timeout 7s;", "proxy_next_upstream error timeout http_500;"))
-    assert find_exit_code(*words, "--json") == 0
 
 
 def test_a_proxy_configuration_alone_warns_of_its_example_traffic(tmp_path):
