@@ -148,7 +148,7 @@ GROWING = {
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("shared ids", "servers with one id", "deep", "wide", "cycle")
+@pytest.mark.soak_except("shared ids", "deep")
 @pytest.mark.parametrize("shape", GROWING)
 def test_four_times_the_spans_take_at_most_five_times_the_steps(shape):
     count, spans = GROWING[shape]

@@ -93,7 +93,7 @@ def test_any_set_of_spans_is_imported_or_refused(examples):
         assert isinstance(result, str) or result[0]["system"] == "architecture"
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 @EXAMPLES
 def test_format_order_and_gzip_do_not_change_traces(examples):
     def without_report(data):
@@ -111,7 +111,7 @@ def test_format_order_and_gzip_do_not_change_traces(examples):
 
 
 @pytest.mark.quick_rows("compose-5")
-@pytest.mark.soak_except("compose-5", "compose-20", "traces-20")
+@pytest.mark.soak_except("compose-5", "traces-5")
 @pytest.mark.parametrize("examples", [5, 20, 300])
 @pytest.mark.parametrize(("target", "filename"), [(compose, "compose.yaml"), (traces, "traces.json")], ids=["compose", "traces"])
 def test_mutated_files_are_imported_or_refused(examples, target, filename):

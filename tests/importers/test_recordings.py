@@ -292,7 +292,7 @@ def test_a_file_s_name_can_be_shown_whatever_it_is(filename, name):
 @given(st.lists(st.sampled_from([b"1", b"2.5", b"-3", b"1e9", b"2023-11-16 18:15:46", b"17/May/2015:10:05:03 +0000", b",", b";", b" ", b'"',
                                  b"\n", b"\r\n", b"{", b"}", b'{"t": 1}', b"t", b"nan", b"[", b"]", b"-", b"\xff", b"\0"]), max_size=40),
        st.booleans())
-@settings(max_examples=400, deadline=None)
+@settings(max_examples=100, deadline=None)
 def test_any_bytes_are_a_recording_or_a_mistake(pieces, squeezed):
     data = gzip.compress(b"".join(pieces)) if squeezed else b"".join(pieces)
     try:

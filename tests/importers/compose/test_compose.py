@@ -232,7 +232,7 @@ def test_kind_is_inferred_from_image(image, kind):
     assert kind_of(image) == kind
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_unexpected_value_is_ignored_or_rejected():
     read_at_all = 0
     for document in mutated(yaml.safe_load(SHOP)["services"], odd=(None, True, "x", [[1]], {"a": {}}, "1e999")):

@@ -15,6 +15,7 @@ WORK_S = 0.005
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("None-0.25-None-70-124", "0.1-0.5-None-70-50", "2.5-None-None-10-178")
 @pytest.mark.parametrize(
     ("cpu_request", "limit", "cores", "percent", "rate"),
     [

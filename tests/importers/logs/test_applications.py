@@ -43,7 +43,7 @@ def test_requests_are_read_as_they_were_written(name):
     assert left_out(found) == written - 60 + (300 if name == "a long start" else 0)
 
 
-@pytest.mark.soak_except(*list(SHAPES)[::4])
+@pytest.mark.soak_except(*list(SHAPES)[::12])
 @pytest.mark.parametrize("name", SHAPES)
 def test_mapping_chunks_and_line_ends_do_not_change_the_result(name, monkeypatch):
     text = SHAPES[name].text(asked(8, 1500))

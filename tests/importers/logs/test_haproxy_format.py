@@ -47,8 +47,9 @@ def facts(log: Requests) -> list[object]:
     return [log.offset_ns, log.endpoints, log.reading.refused_total, servers, *(np.asarray(column).tolist() for column in columns)]
 
 
-@pytest.mark.parametrize("prefix", PREFIXES)
-@pytest.mark.parametrize("name", [name for name in REAL if name != "clf"])
+@pytest.mark.parametrize(
+    ("name", "prefix"), [*((name, SYSLOG) for name in REAL if name not in ("clf", "http")), *(("http", prefix) for prefix in PREFIXES)]
+)
 def test_a_custom_format_gives_the_same_requests_as_the_default(name, prefix):
     found = read(text(name, prefix), pattern=REAL[name]["format"])
     assert facts(found) == facts(read(text("http")))

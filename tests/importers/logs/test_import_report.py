@@ -59,20 +59,7 @@ def mutants(text: str) -> Iterator[str]:
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except(
-    "AWS ALB",
-    "CSV",
-    "Caddy",
-    "Envoy JSON",
-    "HAProxy",
-    "JMeter XML",
-    "LTSV",
-    "NGINX with both times",
-    "Gatling 3.5",
-    "k6 JSON",
-    "failures: NGINX",
-    "failures: JMeter, assertion",
-)
+@pytest.mark.soak_except("CSV", "Envoy JSON", "HAProxy", "NGINX with both times")
 @pytest.mark.parametrize("name", CORPUS)
 def test_changing_a_value_changes_the_result_or_the_report_says_why_not(name):
     text = "".join(lines.texts(BytesIO(CORPUS[name].encode()), decoding.Limits()))

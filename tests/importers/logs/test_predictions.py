@@ -106,7 +106,7 @@ def test_wrong_number_of_workers_is_not_trusted():
     assert not recording.calibration.trusted and not predicted(recording).trusted
 
 
-@proof
+@pytest.mark.soak
 def test_predictions_meet_their_targets():
     errors, inside, trusted = [], [], []
     for seed, (setup, write) in enumerate(
@@ -160,6 +160,7 @@ def test_logged_errors_are_reported_and_prevent_trust():
 
 
 @proof
+@pytest.mark.soak_except("addresses0-0", "addresses2-2")
 @pytest.mark.parametrize(
     ("addresses", "foreign"),
     [

@@ -73,6 +73,7 @@ def changed(name, index, with_file=True):
     return wanted, proxies.lines_to_change(document, wanted, read(text) if with_file else None)
 
 
+@pytest.mark.soak_except(*(f"{name}-{index}" for name, index in CASES if name in WISHES or index % 3 == 0))
 @pytest.mark.parametrize(("name", "index"), CASES)
 def test_the_edited_file_gives_the_wanted_options(name, index):
     wanted, changes = changed(name, index)

@@ -84,7 +84,7 @@ LARGE = {
 
 
 @pytest.mark.quick_rows("aliases", "size", "nesting", "comments", "lua")
-@pytest.mark.soak_except("aliases", "size", "nesting", "comments", "lua", "includes", "variables")
+@pytest.mark.soak_except("aliases", "size", "nesting", "comments", "lua", "includes")
 @pytest.mark.parametrize("kind", LARGE)
 def test_large_files_are_read_or_refused_within_seconds(kind):
     text, start = LARGE[kind](), time.process_time()

@@ -4,7 +4,8 @@ import time
 
 import pytest
 
-from simulator.importers.proxies.routing import MAX_ROUTES, Request
+from simulator.importers.proxies import routing
+from simulator.importers.proxies.routing import Request
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.patching import fix_config, import_file, patch_file
 from tests.importers.proxies.reading import read
@@ -36,7 +37,6 @@ def test_a_patch_reaches_the_routes_of_one_pool_in_a_large_server(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.soak_except("haproxy")
 @pytest.mark.parametrize(
     ("start", "route", "end"),
     [
@@ -46,9 +46,10 @@ def test_a_patch_reaches_the_routes_of_one_pool_in_a_large_server(tmp_path):
     ],
     ids=["nginx", "haproxy", "caddy"],
 )
-def test_more_routes_than_the_limit_are_refused(start, route, end):
-    with pytest.raises(Mistake, match=f"{MAX_ROUTES:,} routes") as error:
-        read(start + "".join(map(route.format, range(MAX_ROUTES + 1))) + end)
+def test_more_routes_than_the_limit_are_refused(start, route, end, monkeypatch):
+    monkeypatch.setattr(routing, "MAX_ROUTES", 50)
+    with pytest.raises(Mistake, match="50 routes") as error:
+        read(start + "".join(map(route.format, range(51))) + end)
     assert error.value.status == 413
 
 

@@ -30,6 +30,7 @@ def measure(product, text):
 
 
 @pytest.mark.slow
+@pytest.mark.soak_except("nginx-make_nginx-False", "nginx-make_nginx-True", "caddy-make_caddyfile-False", "caddy-make_caddyfile-True")
 @pytest.mark.parametrize("has_sites", [False, True])
 @pytest.mark.parametrize(("product", "make"), [("nginx", make_nginx), ("caddy", make_caddyfile), ("envoy", make_envoy)])
 def test_the_work_does_not_grow_with_the_file(product, make, has_sites):

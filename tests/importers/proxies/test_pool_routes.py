@@ -156,9 +156,11 @@ def test_a_second_fix_starts_from_the_patched_routes(product, tmp_path):
     assert [read_route(again, "/export/", f"retries.{name}") for name in ("retries", "connect_timeout_ms")] == [2, 250]
 
 
-def test_thousands_of_routes_stay_within_the_limits():
-    text = nginx({f"/r{number}/": f"proxy_read_timeout {number + 61}s;" for number in range(4999)} | {"/": ""})
+@pytest.mark.soak_except("200")
+@pytest.mark.parametrize("routes", [200, 5000])
+def test_many_routes_stay_within_the_limits(routes):
+    text = nginx({f"/r{number}/": f"proxy_read_timeout {number + 61}s;" for number in range(routes - 1)} | {"/": ""})
     document = parse(proxies.apply(read(text), None))
     [left_out] = [found for found in document.proxy.report if found.reason == "routes_left_out"]
-    assert (len(document.options.classes), left_out.values["count"]) == (MAX_ASSUMED, 5000 - MAX_ASSUMED)
+    assert (len(document.options.classes), left_out.values["count"]) == (MAX_ASSUMED, routes - MAX_ASSUMED)
     assert fix_config(document, "least connections")["routes"] == document.config["routes"]

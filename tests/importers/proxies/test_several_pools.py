@@ -85,6 +85,7 @@ def test_the_files_are_parsed_twice_for_any_number_of_independent_pools(name, mo
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("nginx-mixed", "haproxy-mixed", "traefik-mixed")
 @pytest.mark.parametrize("choices", [pytest.param(MIXED, id="mixed"), pytest.param(ALL, id="all", marks=pytest.mark.soak)])
 @pytest.mark.parametrize("name", FILES)
 def test_the_settings_are_those_of_one_pool_after_the_other(name, choices, monkeypatch):

@@ -116,6 +116,7 @@ def corpus(name):
     return [document for documents in files for document in documents], len(files[0]) * (len(files) - 1)
 
 
+@pytest.mark.soak_except("gateway-api", "workload", "compose")
 @pytest.mark.quick_rows("gateway-api")
 @pytest.mark.parametrize("name", FILES)
 def test_every_field_is_used_or_reported(name):

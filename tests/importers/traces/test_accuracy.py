@@ -128,6 +128,7 @@ def test_the_verdict_follows_the_largest_error(simulated, rare, verdict):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("3000-21-True")
 @pytest.mark.parametrize(("budget", "samples", "is_linked"), [(3000, 21, True), (20, 11, False)])
 def test_fewer_samples_are_kept_if_the_traces_are_large(monkeypatch, budget, samples, is_linked):
     monkeypatch.setattr(replay, "MAX_VALUES", budget)

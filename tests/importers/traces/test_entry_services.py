@@ -95,6 +95,7 @@ def test_given_threads_are_shown_as_given(threads, shown):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1-2")
 @pytest.mark.parametrize(("real", "given"), [(1, 2), (2, 2)])
 def test_more_given_cores_than_the_spans_show_get_a_warning_and_a_range_that_holds(real, given):
     application = Application(processes=4, cores=real)

@@ -98,16 +98,7 @@ def test_threads_and_a_pool_are_inferred_and_the_other_limits_are_unknown():
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except(
-    "workers at one socket",
-    "a pool in each instance",
-    "a pool with a span of its own",
-    "a pool inside the queries",
-    "a pool of single queries",
-    "a core in FIFO order",
-    "shared cores",
-    "an event loop",
-)
+@pytest.mark.soak_except("workers at one socket", "a pool in each instance", "a core in FIFO order", "shared cores")
 @pytest.mark.parametrize("name", LIMITED)
 def test_a_limit_is_found(name):
     assert inferred(import_limited(name)) == LIMITED[name][1]
@@ -121,6 +112,7 @@ def test_a_limit_predicts_a_higher_load(name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("slow spells-1", "a fixed number of users-1")
 @pytest.mark.parametrize("seed", single_seeds(1, soak=3))
 @pytest.mark.parametrize("name", UNLIMITED)
 def test_no_limit_is_invented(name, seed):
@@ -279,13 +271,13 @@ def test_possible_transactions_of_an_unknown_pool_are_mentioned():
     assert ["may be transactions" in text for text in texts] == [True, False]
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_a_given_pool_without_queueing_has_the_capacity_of_its_transactions():
     setup = Setup(rate=10, pool=8, queries=3)
     assert_predicts(imported(setup, pools=8), setup, 10)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_given_cores_of_sampled_traces_have_the_capacity_of_the_cpu():
     setup = Setup(rate=50, cores=1, requests=6000, sampling=0.1)
     document = imported(setup, cores={"api": 1}, sampling_rate=0.1)

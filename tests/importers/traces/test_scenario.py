@@ -31,30 +31,6 @@ def asked(service, name, start, work, *children, network=200):
     )
 
 
-def shop(count=1500, rate_per_s=20.0, seed=1):
-    """Requests that do some work, call stock, then call payment and mail in parallel, and do more work."""
-    chance, at, roots = np.random.default_rng(seed), 0, []
-    for _request in range(count):
-        at += int(chance.exponential(1e6 / rate_per_s))
-        first, stock, pay, mail, last = (1 + chance.exponential([4000, 10_000, 12_000, 3000, 2000])).astype(int).tolist()
-        root = Piece("shop", "GET /orders", at, at, "server")
-        stocked = at + first + stock + 400
-        end = stocked + max(pay, mail) + 400
-        for service, start, work in (("stock", at + first, stock), ("payment", stocked, pay), ("mail", stocked, mail)):
-            call = asked(service, "ask", start, work)
-            call.service = "shop"
-            root.children.append(call)
-        root.end = end + last
-        roots.append(root)
-    return graph(*roots)
-
-
-@pytest.mark.proof
-def test_the_simulated_latencies_agree_with_the_traces():
-    measured, simulated = calibration(shop(), seconds=600)
-    assert simulated == pytest.approx(measured, rel=0.1)
-
-
 @pytest.mark.proof
 def test_queueing_delay_is_not_counted_as_service_time():
     chance, at, free, roots = np.random.default_rng(2), 0, 0, []

@@ -49,7 +49,7 @@ def assert_same_distribution(kept, traced):
     assert 0.995 * find_quantile(traced, 0.999) <= find_quantile(kept, 0.999) <= 1.005 * traced.max()
 
 
-@pytest.mark.parametrize("count", [251, 400, 1000, 3000, pytest.param(20_000, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("count", [251, 400, 1000, *(pytest.param(count, marks=pytest.mark.soak) for count in (3000, 20_000))])
 @pytest.mark.parametrize("shape", SHAPES)
 def test_the_samples_have_the_mean_and_the_quantiles_of_the_traces(shape, count):
     traced_ms = SHAPES[shape](np.random.default_rng(count), count)
@@ -64,8 +64,7 @@ def test_equally_slow_requests_are_all_represented():
     assert represent(endpoint, range(7), 7) == [(visit, 1.0) for visit in range(7)]
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("shop")
+@pytest.mark.soak
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_so_have_those_of_the_recorded_systems(name):
     graph = call_graph(read_traces(BytesIO(lzma.decompress(store.traces_file(SYSTEMS[name]).read_bytes()))).spans)
@@ -75,6 +74,7 @@ def test_so_have_those_of_the_recorded_systems(name):
         assert_same_distribution(np.array([endpoint.latency_ns[visit] * scale for visit, scale in chosen]), endpoint.latency_ns[visits])
 
 
+@pytest.mark.soak_except("web=1")
 @pytest.mark.parametrize("cores", [None, "web=1"])
 def test_an_event_loop_keeps_its_tail(cores):
     document = scenario_of_traces(call_graph(EventLoop(25, 3000).spans), "web", sampling_rate=1, cores=cores)
