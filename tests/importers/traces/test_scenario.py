@@ -19,18 +19,6 @@ from tests.importers.traces.uncalibrated import calibration, scenario_of_traces
 from tests.importers.traces.written import Piece, graph
 
 
-def asked(service, name, start, work, *children, network=200):
-    """The client and server spans of a call that begins at `start` and has service time `work`."""
-    return Piece(
-        service,
-        name,
-        start,
-        start + work + 2 * network,
-        "client",
-        children=[Piece(service, name, start + network, start + network + work, "server", children=list(children))],
-    )
-
-
 @pytest.mark.proof
 def test_queueing_delay_is_not_counted_as_service_time():
     chance, at, free, roots = np.random.default_rng(2), 0, 0, []
