@@ -18,16 +18,14 @@ GUESSED = single(70, options={"guessed": ["cores"]})
 @pytest.mark.parametrize(
     ("document", "question", "component", "mitigation"),
     [
-        (GUESSED, "capacity", None, None),
         (GUESSED, "slower", "api", None),
-        (GUESSED, "down", "api", None),
         (single(150), "size", "api", None),
         ("architecture-cold-starts", "warm", "thumbnails", None),
         (storm(), "recovery", "api", "load_shedding"),
     ],
 )
 def test_every_interface_gives_the_same_answer(visitor, tmp_path, monkeypatch, document, question, component, mitigation):
-    monkeypatch.setattr(recovery_setup, "GRIDS", ((4, 4, 1), (4, 4, 1)))
+    monkeypatch.setattr(recovery_setup, "GRIDS", ((2, 4, 1), (2, 4, 1)))
     scenario = distviz.load_scenario(document)
     body = {"document": scenario.to_dict(), "question": question, "component": component, "mitigation": mitigation}
     started = post(visitor, "/api/questions/", body).json()

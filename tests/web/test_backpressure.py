@@ -103,6 +103,7 @@ def test_exception_returns_500(server):
     assert ask(server[0], "/fail")[0] == 500
 
 
+@pytest.mark.soak_except("our command", "uvicorn")  # Daphne takes seconds to notice, and has the same patch under both commands
 def test_aborted_response_closes_only_its_connection(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as other:
         other.connect()

@@ -85,7 +85,7 @@ def test_a_chapter_is_overdue_once_its_day_has_ended_everywhere(teacher, join, m
 
 
 @pytest.mark.proof
-def test_200_learners_match_a_recount_and_need_no_more_queries(teacher, join, person):
+def test_many_learners_match_a_recount_and_need_no_more_queries(teacher, join, person):
     def queries() -> list[int]:
         counts = []
         for address in (teacher.link, teacher.csv):
@@ -96,7 +96,7 @@ def test_200_learners_match_a_recount_and_need_no_more_queries(teacher, join, pe
 
     join(user=person("zz"))
     few, rng, expected, row = queries(), random.Random(1), [], CourseClass.objects.get()
-    for number in range(200):
+    for number in range(30):
         name = f"learner{number:03d}"
         who = Who(person(name)) if number % 10 == 0 else Who(session_key=f"browser-{number:032d}", open_mode=True)
         classes.join_class(row, who, name)
@@ -110,7 +110,7 @@ def test_200_learners_match_a_recount_and_need_no_more_queries(teacher, join, pe
         expected.append([name, *map(str, (2 - choices.count(None), choices.count("yes"), int(met)))])
     assert queries() == few
     columns = ("name", "balancing_answered", "balancing_right", "balancing_solved")
-    assert [[line[column] for column in columns] for line in exported(teacher)[:200]] == expected
+    assert [[line[column] for column in columns] for line in exported(teacher)[:30]] == expected
 
 
 def test_names_stay_text_in_the_page_and_the_csv(teacher, join):

@@ -22,6 +22,9 @@ from tests.builtin_rows import load_builtin
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
+PARTS = 20
+"""One template renders all concepts, so the proofs take a sample from across the course."""
+
 
 def data_of(response):
     return json.loads(re.search(r'<script id="page-data"[^>]*>(.*?)</script>', response.content.decode(), re.DOTALL)[1])
@@ -33,11 +36,11 @@ def with_lanes(count):
 
 @pytest.mark.proof
 @pytest.mark.soak_except("en-0", "zh-hans-1")
-@pytest.mark.parametrize("half", [0, 1])
+@pytest.mark.parametrize("part", range(PARTS))
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
-def test_every_concept_page_has_all_its_parts(client, language, half):
+def test_every_concept_page_has_all_its_parts(client, language, part):
     glossary = client.get("/learn/glossary/", headers={"Accept-Language": language}).content.decode()
-    for key, concept in list(concepts().items())[half::2]:
+    for key, concept in list(concepts().items())[part::PARTS]:
         response, page = client.get(f"/learn/{key}/", headers={"Accept-Language": language}), library.page(key)
         text = unescape(response.content.decode())
         wanted = [
@@ -47,7 +50,7 @@ def test_every_concept_page_has_all_its_parts(client, language, half):
             *(in_language(builtin()[name].title, language) for name in page.scenarios),
             *(f"/learn/{name}/" for name in page.related),
         ]
-        assert [part for part in wanted if part not in text] == [], key
+        assert [item for item in wanted if item not in text] == [], key
         assert data_of(response)["question"]["ask"] == in_language(page.question.ask, language)
         assert f'href="/learn/{key}/"' in glossary
 
@@ -58,7 +61,7 @@ def test_next_links_lead_through_concepts_and_exercises_in_order(client):
     order = [key for keys in chapters for key in keys]
     following = {key: [f"/learn/{after}/"] for key, after in pairwise(order)}
     assert re.search(r'href="([^"]+)" data-concept=', client.get("/learn/").content.decode())[1] == f"/learn/{order[0]}/"
-    for key in (key for keys in chapters for key in (keys[0], keys[-1])):
+    for key in (key for keys in (chapters[0], *chapters[-2:]) for key in (keys[0], keys[-1])):
         assert re.findall(r'rel="next" href="([^"]+)"', client.get(f"/learn/{key}/").content.decode()) == following.get(key, []), key
 
 

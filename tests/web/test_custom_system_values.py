@@ -41,6 +41,7 @@ def test_warning_is_in_the_summary_in_the_language_of_the_reader(visitor, run_of
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("bytes_stored", "huge_int_stored", "infinity_stored")
 @pytest.mark.parametrize(
     "name", ["bytes_stored", "huge_int_stored", "infinity_stored", "nested", "dataclass_message", "cluster_counter", "role_changes"]
 )

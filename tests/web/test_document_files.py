@@ -53,8 +53,12 @@ def test_streamed_export_matches_document_and_round_trips(visitor, client_of, mo
 
 
 @pytest.mark.proof
-def test_a_long_recording_takes_little_more_memory_than_its_arrays(visitor, tmp_path):
-    rows, who = 1_000_000, who_of(visitor)
+@pytest.mark.soak_except("10")
+@pytest.mark.parametrize("smaller", [10, 1])
+def test_a_long_recording_takes_little_more_memory_than_its_arrays(visitor, tmp_path, monkeypatch, smaller):
+    monkeypatch.setattr(run_document, "NUMBERS_A_PIECE", run_document.NUMBERS_A_PIECE // smaller)
+    monkeypatch.setattr(document_import, "CHUNK_BYTES", document_import.CHUNK_BYTES // smaller)
+    rows, who = 1_000_000 // smaller, who_of(visitor)
     run = replay(who, rows)
     tracemalloc.start()
     try:

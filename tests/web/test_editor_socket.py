@@ -69,13 +69,27 @@ def converse(client, talk, **headers):
     return asyncio.run(whole())
 
 
+@pytest.fixture(scope="module")
+def spare():
+    """The idle process that one test leaves to the next, because starting one takes seconds."""
+    idle = []
+    yield idle
+    stop_all(idle)
+
+
+def stop_all(idle):
+    while idle:
+        idle.pop().stop()
+
+
 @pytest.fixture
-def processes(monkeypatch):
-    """Those that are started, in a pool of three of which a client may hold one."""
+def processes(monkeypatch, spare):
+    """Those that the pool asks for. It has three places, of which a client may hold one."""
     started = []
 
     def start():
-        started.append(JobProcess())
+        process = spare.pop() if spare else None
+        started.append(process if process and process.ready else JobProcess())
         return started[-1]
 
     monkeypatch.setattr(editor, "pool", ProcessPool(3, start, per_client=1))
@@ -84,7 +98,7 @@ def processes(monkeypatch):
     yield started
     for holder in list(editor._holders):
         holder._thread.join()
-    editor.pool.close()
+    spare.extend(editor.pool._idle)
 
 
 def test_an_edit_gets_the_numbers_of_a_direct_comparison_in_the_pages_language(visitor, processes):
@@ -149,7 +163,9 @@ def test_a_client_at_its_limit_takes_the_process_of_its_idle_page_but_not_of_a_w
     assert len(processes) == 1
 
 
-def test_the_time_limit_and_a_kill_end_the_conversation_but_not_the_socket(visitor, processes, settings):
+def test_the_time_limit_and_a_kill_end_the_conversation_but_not_the_socket(visitor, processes, spare, settings):
+    stop_all(spare)  # a warm process might finish within the limit
+
     async def talk(page):
         usual, settings.DISTVIZ_TASK_S = settings.DISTVIZ_TASK_S, 0.001
         late = await page.open()
@@ -172,7 +188,8 @@ def test_a_refused_open_drops_the_former_base(visitor, processes, settings):
     converse(visitor, talk)
 
 
-def test_the_server_keeps_no_text(visitor, processes, monkeypatch, tmp_path, capfd, caplog):
+def test_the_server_keeps_no_text(visitor, processes, spare, monkeypatch, tmp_path, capfd, caplog):
+    stop_all(spare)  # the process must inherit this test's folder and output
     marker = "marker7f3a"
     text = SHOP.replace("shop", marker) + f"# {marker}\n"
     for name in ("DISTVIZ_VAR", "TMPDIR"):

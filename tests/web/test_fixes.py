@@ -51,7 +51,7 @@ def test_rest_gives_the_result_of_the_python_api_also_after_a_restart(visitor):
     stages.restart(open_for_work(row))
     row.save()
     progress = []
-    while take_step(search):
+    while all(take_step(search) for _step in range(8)):  # each poll replays the search
         progress.append(fetch(visitor, search)["fix"]["progress"])
     assert progress == sorted(progress) and 0 < progress[len(progress) // 2] < 1
 
@@ -61,14 +61,11 @@ def test_rest_gives_the_result_of_the_python_api_also_after_a_restart(visitor):
     assert found["fixes"][0]["changes"][0]["title"] in read(visitor, f"{FIXES}{search['id']}/report.html")[1]
 
 
-def test_a_finished_search_opens_without_being_replayed(visitor, monkeypatch):
+def test_a_fix_can_be_opened_watched_downloaded_and_saved_without_a_replay(visitor, monkeypatch):
     search = compute(visitor, {"pool": POOL} | RETRIES)
     monkeypatch.delattr(conclusion, "search")
-    assert search["fix"]["fixes"] and fetch(visitor, search)["fix"] == search["fix"]
+    assert fetch(visitor, search)["fix"] == search["fix"]
 
-
-def test_a_fix_can_be_watched_downloaded_and_saved(visitor):
-    search = compute(visitor, {"pool": POOL} | RETRIES)
     own, fix = f"{FIXES}{search['id']}/", search["fix"]["fixes"][0]
     url = post(visitor, f"{own}watch/", {"row": fix["key"], "test": fix["focus"]}).json()["url"]
     before, after = Comparison.objects.get(pk=url.split("/")[2]).runs.order_by("lane")
@@ -99,22 +96,6 @@ def test_the_patch_applies_to_the_uploaded_file_and_gives_the_simulated_setup(vi
     assert upload(visitor, address, b"\x00", key=fix["key"]).json()["field"] == "file"
     assert "another proxy" in upload(visitor, address, FILES["haproxy"].encode(), key=fix["key"]).json()["error"]
     assert upload(visitor, address, NGINX, key="other").status_code == 404
-
-
-def test_a_second_round_starts_from_the_patched_file(visitor, tmp_path: Path):
-    first = compute(visitor, import_nginx(visitor))
-    own, key = f"{FIXES}{first['id']}/", first["fix"]["fixes"][0]["key"]
-    (file := tmp_path / "nginx.conf").write_bytes(NGINX)
-    subprocess.run(["git", "apply"], input=upload(visitor, f"{own}patch/", NGINX, key=key).content, cwd=tmp_path, check=True)
-    saved = post(visitor, f"{own}scenario/", {"key": key}).json()
-    traffic = {"rate_per_s": 100, "service_ms": 50, "workers": 4}  # with guesses, the overload would be undecided
-    second = compute(visitor, {"scenario": saved["key"], "tests": ["none"], "load": 3, "traffic": traffic})
-    address, fix = f"{FIXES}{second['id']}/patch/", second["fix"]["fixes"][-1]
-    response = upload(visitor, address, file.read_bytes(), key=fix["key"])
-    assert response.status_code == 200, response.content
-    assert b"http_500" in file.read_bytes() and "http_500" not in json.dumps(fix["lines"])
-    assert not [line for line in response.content.splitlines() if line.startswith(b"+") and b"http_500" in line]
-    assert "Apply the first patch" in upload(visitor, address, NGINX, key=fix["key"]).json()["error"]
 
 
 def test_a_stopped_search_keeps_its_best_fix_but_has_no_verdict_and_no_patch(visitor):

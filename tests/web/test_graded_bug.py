@@ -21,6 +21,8 @@ from tests.web.socket_viewer import watch_run
 
 BUG = "reads_without_asking"
 GRADED = [key for key, challenge in challenges().items() if any(goal.kind == "bug" for goal in challenge.goals)]
+TRACE_EXPORTS = ("/messages.", "/requests.", "/series.", "/history.", "/chrome-trace.")
+"""Most of these simulate the run again, and file.html has the trace too."""
 
 
 def post(client, address: str, body: dict | None = None):
@@ -42,9 +44,10 @@ def violating(challenge: Challenge, who: Who) -> Run:
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except(*(key for key in GRADED if key != "raft-bug"))  # commit-bug takes the same paths, with a shorter trace
+@pytest.mark.soak_except("commit-bug-all", "architecture-pays-twice-few", "mapreduce-twice-few")
+@pytest.mark.parametrize("skipped", [(), TRACE_EXPORTS], ids=["all", "few"])
 @pytest.mark.parametrize("key", GRADED)
-def test_no_route_reveals_the_bug(visitor, key):
+def test_no_route_reveals_the_bug(visitor, key, skipped):
     """Pages list all bugs of a system, so the right one must appear exactly as often as some wrong one."""
     challenge, document = stored(key), challenges()[key]
     run = violating(challenge, who_of(visitor))
@@ -55,7 +58,8 @@ def test_no_route_reveals_the_bug(visitor, key):
     objects |= {"stress-tests": [], "fixes": [], "runs": [str(run.pk)], "challenges": [key], "assignments": [str(assignment.pk)]}
     breaches = tuple(row["event"] for row in prepare(run).story().breaches[:1])
     bug, twins = document.solution.answer, document.facts.actors.twins
-    answers = {address: read(visitor, address) for address in addresses(objects, breaches)}
+    wanted = [address for address in addresses(objects, breaches) if not any(name in address for name in skipped)]
+    answers = {address: read(visitor, address) for address in wanted}
     for address, (_status, text) in answers.items():
         assert text.count(bug) <= min(map(text.count, twins)), address
         assert text.count(twins[bug]) <= min(map(text.count, twins.values())), address

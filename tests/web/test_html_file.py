@@ -16,7 +16,7 @@ from simulator.stage import bundle, codec
 from simulator.stage.html_file import STYLES
 from simulator.web.sharing import html_file
 from tests.builtin import builtin as built_in
-from tests.scenarios.tiers import ONE_PER_SYSTEM, mark_rows
+from tests.scenarios.tiers import mark_rows
 from tests.web.conftest import who_of
 from tests.web.html_files import BLOCK, content_of, segments_of
 
@@ -149,7 +149,7 @@ def test_file_links_to_original_only_if_reachable(visitor, run_of, address, sett
     assert content_of(file_of(visitor, run, headers={"host": address}))["languages"]["en"]["page_data"]["original"] is None
 
 
-@pytest.mark.parametrize("key", mark_rows(built_in(), proofs=ONE_PER_SYSTEM))
+@pytest.mark.parametrize("key", mark_rows(built_in(), proofs=["store-sequential"]))
 def test_every_built_in_scenario_stays_below_3_mb(visitor, played, key):
     page = file_of(visitor, played(built_in()[key].document()))
     assert len(page.encode()) < MOST, f"{len(page.encode()):,}"

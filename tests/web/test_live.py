@@ -111,6 +111,7 @@ def test_a_stranger_s_socket_is_turned_away(stack, run):
     asyncio.run(refused())
 
 
+@pytest.mark.soak
 def test_uvicorn_serves_the_same(stack, run):
     with uvicorn(stack) as other:
         visitor = Visitor(other)

@@ -69,6 +69,7 @@ def test_the_other_endpoints_name_the_right_one(visitor, url, name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("dump.txt", "haproxy.cfg", "envoy.yaml")
 @pytest.mark.parametrize("name", FILES)
 def test_a_secret_reaches_no_table_file_log_or_task(
     visitor, name, caplog, monkeypatch, settings, tmp_path, django_capture_on_commit_callbacks

@@ -24,8 +24,8 @@ pytestmark = pytest.mark.django_db
 LANES = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"name": "random"}}}]
 QUICK = {"tests": ["none", "crash"], "seeds": 2, "fault_s": 3}
 CRASH = {"at_ns": 0, "action": {"kind": "crash", "target": "server-0"}}
-CRAWLED = ("nginx", "caddy")
-"""The proofs request every route for these products, and the soak for all."""
+CRAWLED = "nginx"
+"""The proofs request every route for this product, and the soak for all."""
 _PARAMETER = re.compile(r"<(?:uuid:\w+|slug:key)>")
 
 
@@ -88,7 +88,7 @@ def assert_only_documents_store_names():
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("product", [product for product in FILES if product not in CRAWLED])
+@pytest.mark.parametrize("product", [product for product in FILES if product != CRAWLED])
 def test_a_stranger_sees_no_names_in_a_scenario_or_its_results(product, owner, stranger, tmp_path):
     key = save(owner, product, tmp_path)
     run = create(owner, "/api/runs/", {"scenario": key})["id"]
@@ -104,7 +104,7 @@ def test_a_stranger_sees_no_names_in_a_scenario_or_its_results(product, owner, s
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except(*CRAWLED)
+@pytest.mark.soak_except(CRAWLED)
 @pytest.mark.parametrize("product", FILES)
 def test_no_route_shows_names_to_a_stranger(product, owner, stranger, tmp_path):
     key = save(owner, product, tmp_path)

@@ -39,7 +39,7 @@ def opened(client, url: str, body: dict) -> Run:
 
 @pytest.fixture
 def small_map(monkeypatch):
-    monkeypatch.setattr(recovery_setup, "GRIDS", ((4, 4, 3), (4, 4, 3)))
+    monkeypatch.setattr(recovery_setup, "GRIDS", ((4, 4, 1), (4, 4, 1)))
 
 
 def test_the_web_process_simulates_nothing(visitor, monkeypatch):

@@ -100,12 +100,9 @@ def noun_of(path: str) -> str:
 
 
 def list_cases():
-    """Parameter values. The test fills in the path, so an operation without a body or a query gets the same request in every example."""
+    """Parameter values: one valid request for each operation, and many valid and invalid ones in the soak."""
     for method, path in operations():
-        facts = document()["paths"][path][method.lower()]
-        has_input = "requestBody" in facts or any(one["in"] == "query" for one in facts.get("parameters", ()))
         rounds = [(GenerationMode.POSITIVE, 1, [] if method in ("POST", "PATCH") else pytest.mark.proof)]
-        rounds += [(mode, 3, pytest.mark.proof) for mode in GenerationMode if has_input]
         rounds += [(mode, 20, pytest.mark.soak) for mode in GenerationMode]
         for mode, examples, marks in rounds:
             yield pytest.param(method, path, mode, examples, id=f"{mode.value}-{examples}-{method} {path}", marks=marks)

@@ -14,7 +14,7 @@ from tests.conftest import PATIENCE_MS
 from tests.front.site import serving
 from tests.stack import ROOT, wait_for_server
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.proof
 
 SERVER = """
 import asyncio, contextlib, sys
@@ -70,7 +70,6 @@ def test_daphne_closes_a_socket_whose_task_failed(url):
     assert closed.value.rcvd.code == consumer.BROKEN
 
 
-@pytest.mark.proof
 def test_the_browser_reconnects_and_backs_off_while_the_failure_repeats(url, browser):
     with serving() as site, browser.new_context() as context:
         site.socket = url

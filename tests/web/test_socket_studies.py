@@ -15,9 +15,9 @@ from simulator.web.socket import studies
 from simulator.web.socket.changes import list_changes
 from tests.studies.questions import single
 from tests.study_socket import apply_changes
+from tests.web import fixes
 from tests.web.browser import Browser, announced, story
 from tests.web.conftest import DOCUMENT, who_of
-from tests.web.fixes import lock_all_but
 from tests.web.stress import POOL, SMALL, STRESS_TESTS, compute, fetch, post, start, take_step
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -60,13 +60,7 @@ def count_conclusions(monkeypatch) -> list[object]:
 
 
 @pytest.mark.parametrize(
-    ("route", "body"),
-    [
-        (STRESS_TESTS, {"pool": POOL, **SMALL}),
-        ("/api/fixes/", {"pool": POOL, **SMALL, **lock_all_but("retries")}),
-        ("/api/questions/", QUESTION),
-    ],
-    ids=["stress", "fix", "question"],
+    ("route", "body"), [(STRESS_TESTS, {"pool": POOL, **SMALL}), ("/api/questions/", QUESTION)], ids=["stress", "question"]
 )
 def test_the_changes_add_up_to_what_rest_returns(visitor, route, body):
     started = post(visitor, route, body).json()
@@ -80,6 +74,12 @@ def test_the_changes_add_up_to_what_rest_returns(visitor, route, body):
 
     seen = story(visitor, follow)
     assert seen["state"] == "done" and seen == without_document(visitor.get(f"{route}{started['id']}/").json())
+
+
+def test_a_search_for_a_fix_is_what_rest_returns(visitor):
+    search = fixes.start(visitor, {"pool": POOL})
+    assert take_step(search) and take_step(search)
+    assert see_once(visitor, search)["fix"] == fixes.fetch(visitor, search)["fix"]
 
 
 def test_a_finished_cell_is_sent_without_the_others(visitor, monkeypatch):

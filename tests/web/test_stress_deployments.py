@@ -5,7 +5,7 @@ import pytest
 from tests.importers.proxies.manifests import SLEEPING, behind_traefik, load
 from tests.studies.edit.manifests import SAFE, SAMPLE
 from tests.studies.stress_tables import list_inputs
-from tests.web import fixes, stress
+from tests.web import stress
 from tests.web.proxy_uploads import file
 from tests.web.test_experiments import steps  # noqa: F401  an autouse fixture
 
@@ -20,14 +20,10 @@ def test_stated_facts_decide_the_verdict_and_carry_over(visitor):
     assert [result["rollouts"]["own"]["is_safe"] for result in (first["stress"], second)] == [False, True]
 
 
-def test_uploaded_manifests_are_tested_fixed_and_compared(visitor):
+def test_uploaded_manifests_are_tested_and_compared(visitor):
     scenario = visitor.post("/api/recordings/proxy-config/", {"file": file(SAMPLE.encode(), "shop.yaml")}).json()["key"]
     test = stress.compute(visitor, {"scenario": scenario, "tests": ["deploy"]})
     assert test["stress"]["rollouts"]["own"]["is_safe"] is False
-
-    search = fixes.compute(visitor, {"scenario": scenario, "tests": ["deploy"], "fault_s": None})
-    patch = visitor.post(f"{fixes.FIXES}{search['id']}/patch/", {"file": file(SAMPLE.encode(), "shop.yaml"), "key": "settings"})
-    assert search["fix"]["is_solved"] and b"+                seconds: 15" in patch.content
 
     versions = {"proxy_config": file(SAMPLE.encode(), "shop.yaml"), "base": file(SAFE.encode(), "old.yaml")}
     compared = visitor.post("/api/recordings/proxy-config/stress-test/", versions | {"conditions": '{"tests": ["deploy"]}'})

@@ -105,6 +105,7 @@ def test_invalid_requests_name_their_field(visitor):
     assert not Experiment.objects.exists()
 
 
+@pytest.mark.soak_except("most-None", "least-None", "least-envoy")
 @pytest.mark.parametrize("proxy", [None, "envoy"])
 @pytest.mark.parametrize(
     "pool",

@@ -16,7 +16,6 @@ from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.study import Limits, Performed, Stage, TaskStudy
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 from tests.studies.questions import single
-from tests.web.fixes import lock_all_but
 from tests.web.my_work import rows
 from tests.web.stress import POOL, SMALL, post
 
@@ -91,7 +90,6 @@ def compute_here(study):
         pytest.param("experiment", SHORT, {"kind": "sizing", "seeds": 5, "sizing": {"low": 2, "high": 5, "below_ms": 100}}, id="sizing"),
         pytest.param("hunt", BUGGY, {"seeds": 40}, id="hunt"),
         pytest.param("stress", describe_pool(POOL), SMALL, id="stress"),
-        pytest.param("fix", describe_pool(POOL), SMALL | lock_all_but("retries"), id="fix", marks=pytest.mark.proof),
         pytest.param("question", single(10), {"key": "down", "component": "api"}, id="question"),
     ],
 )

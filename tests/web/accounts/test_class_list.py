@@ -155,7 +155,7 @@ def test_links_csv_escapes_formulas_and_round_trips(boss):
     assert [tuple(person)[:5] for person in read(ContentFile(file))] == [("-1-1", "=1+1@example.org", "@ada", "=2", "-1-1")]
 
 
-@pytest.mark.parametrize("count", [100, pytest.param(5000, marks=pytest.mark.proof)])
+@pytest.mark.parametrize("count", [100, pytest.param(5000, marks=pytest.mark.soak)])
 def test_accounts_are_created_in_batches(boss, count, django_assert_max_num_queries):
     content = text([ROWS[0], *([f"s{number}", f"s{number}@example.org", "Ada", f"L{number}"] for number in range(count))]).encode()
     with django_assert_max_num_queries(30 + count // 50):

@@ -14,7 +14,7 @@ from tests.fuzz import class_lists
 
 pytestmark = pytest.mark.slow
 
-EXAMPLES = [15, pytest.param(150, marks=pytest.mark.proof), pytest.param(1000, marks=pytest.mark.soak)]
+EXAMPLES = [15, pytest.param(1000, marks=pytest.mark.soak)]
 HEADERS = [
     ("Username", "Email address", "First name", "Last name"),
     ("SIS Login ID", "Student Email", "given_name", "Surname"),
