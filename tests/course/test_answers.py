@@ -13,6 +13,37 @@ from tests.course.observed import Observed
 
 pytestmark = pytest.mark.slow
 
+LONG_RUNS = {
+    "a-cache-in-front",
+    "autoscaler",
+    "bounded-queues",
+    "commit-bug-to-find",
+    "commit-deadlocks",
+    "commit-heuristic-damage",
+    "edge-everybody-reconnects",
+    "edge-raw-or-means",
+    "edge-update-in-waves",
+    "edge-uplink-hour",
+    "federated-first-rounds",
+    "federated-privacy-budget",
+    "federated-server-dies",
+    "federated-two-digits",
+    "federated-two-liars",
+    "log-acks",
+    "log-group-joins",
+    "log-group-lost-work",
+    "log-group-one-dies",
+    "mapreduce-skewed-key",
+    "processor-sharing",
+    "raft-lagging-follower",
+    "raft-one-way",
+    "resize-modulo",
+    "retry-storm",
+    "store-cut-consistent",
+    "store-pbs",
+}
+"""Questions on these scenarios are checked in the soak. In between, the recorded digests show if such a run changes."""
+
 
 def _reader(concept):
     name = concept.replace("-", "_")
@@ -21,8 +52,11 @@ def _reader(concept):
     return reader
 
 
-def _by_scenario():
-    return sorted(library.chapter_keys(), key=lambda concept: library.page(concept).question.scenario)
+def _list_cases():
+    """By scenario, so that neighbours share their runs."""
+    scenarios = {concept: library.page(concept).question.scenario for concept in library.chapter_keys()}
+    ordered = sorted(scenarios, key=scenarios.get)
+    return [pytest.param(concept, marks=pytest.mark.soak if scenarios[concept] in LONG_RUNS else ()) for concept in ordered]
 
 
 def _labels_of_unwritten_values(question, runs):
@@ -35,7 +69,7 @@ def _labels_of_unwritten_values(question, runs):
 
 
 @pytest.mark.quick_rows("consistency/logical-clock", "replication/read-repair", "load-balancing/least-connections")
-@pytest.mark.parametrize("concept", _by_scenario(), ids=lambda concept: f"{library.chapter_keys()[concept]}/{concept}")
+@pytest.mark.parametrize("concept", _list_cases(), ids=lambda concept: f"{library.chapter_keys()[concept]}/{concept}")
 def test_the_run_shows_the_answer_and_no_other_choice(concept):
     question = library.page(concept).question
     runs = [Observed(question, lane) for lane in question.lanes or [None]]

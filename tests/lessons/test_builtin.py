@@ -8,6 +8,7 @@ from functools import cache
 
 import pytest
 
+from simulator.course.build import build_step
 from simulator.course.claims import plain_texts
 from simulator.course.library import builtin_file
 from simulator.course.parser import LANGUAGES, read_lesson
@@ -23,6 +24,8 @@ from tests.vocabulary import dialect_in
 pytestmark = pytest.mark.slow
 
 CHAPTERS = list(chapters())[:13]
+COSTLY = ("load-balancing", "security", "sharding", "scaling", "beyond-servers")
+"""Their playgrounds, which have a long run for each combination of controls, are built in the soak."""
 NUMBER_WORDS = "three|four|five|six|seven|eight|nine|ten|eleven|twelve|fifteen|twenty|thirty|forty|fifty|sixty|hundred|thousand"
 NUMBER = re.compile(rf"(?<![\w-])(\d+(?!PC|\d)|({NUMBER_WORDS})\b(?!-phase|-way))", re.ASCII | re.IGNORECASE)
 TEXT_FIELDS = {"title", "text", "label", "labels", "note", "result", "feedback", "description", "unit", "clients", "language"}
@@ -69,22 +72,34 @@ def choice_lengths(step):
     return lengths.pop(step.answer), list(lengths.values())
 
 
-@pytest.mark.proof_rows("load-balancing", "security", "sharding")
+def check_step(step, translated, runs):
+    differing = [key for key, value in without_texts(step).items() if value != without_texts(translated[key])]
+    assert not differing, f"{step['key']}: the languages differ in more than their texts"
+    assert len({json.dumps(run["scenes"]) for run in step["runs"]}) > 1, f"{step['key']}: the control changes no picture"
+    assert not hides_a_broken_link(step["runs"][step["start"]], runs), f"{step['key']}: no picture shows the broken link"
+    for question in filter(None, (step["question"], translated["question"])):
+        lengths = {choice["key"]: len(choice["text"]) for choice in question["choices"]}
+        assert lengths.pop(question["answer"]) <= max(lengths.values()), f"{step['key']}: the right choice is the longest"
+
+
+@pytest.mark.soak_except(*(chapter for chapter in CHAPTERS if chapter not in COSTLY))
 @every_chapter
 def test_every_claim_and_answer_holds_for_every_control_value_in_both_languages(chapter):
     runs = cache(RunData)
     english, chinese = (build_lesson(source(chapter, language), runs) for language in LANGUAGES)
     for step, translated in zip([*english["steps"], english["playground"]], [*chinese["steps"], chinese["playground"]], strict=True):
-        differing = [key for key, value in without_texts(step).items() if value != without_texts(translated[key])]
-        assert not differing, f"{step['key']}: the languages differ in more than their texts"
-        assert len({json.dumps(run["scenes"]) for run in step["runs"]}) > 1, f"{step['key']}: the control changes no picture"
-        assert not hides_a_broken_link(step["runs"][step["start"]], runs), f"{step['key']}: no picture shows the broken link"
-        for question in filter(None, (step["question"], translated["question"])):
-            lengths = {choice["key"]: len(choice["text"]) for choice in question["choices"]}
-            assert lengths.pop(question["answer"]) <= max(lengths.values()), f"{step['key']}: the right choice is the longest"
+        check_step(step, translated, runs)
     opened = english["playground"]["runs"][-1]
     assert simulate(parse(opened["scenario"]))["digest"] == opened["digest"], "the full stage would show another run"
     assert len(gzip.compress(json.dumps(english).encode())) < 150_000
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("chapter", COSTLY)
+def test_every_claim_and_answer_before_the_playground_holds_in_both_languages(chapter):
+    runs, english, chinese = cache(RunData), source(chapter), source(chapter, "zh-hans")
+    for step, translated in zip(english.steps, chinese.steps, strict=True):
+        check_step(build_step(english, step, runs), build_step(chinese, translated, runs), runs)
 
 
 @every_chapter
