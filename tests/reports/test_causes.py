@@ -129,7 +129,7 @@ def test_the_time_to_recover_is_that_of_the_last_failure():
     assert last_ns / S - 16 == pytest.approx(14, abs=1.5)
 
 
-@pytest.mark.parametrize("tried", seeds(1, 4, soak=100))
+@pytest.mark.parametrize("tried", seeds(1, 0, soak=100))
 def test_a_harmless_fault_is_never_blamed(tried):
     pause = act(1, "pause", "server-1"), act(1.01, "resume", "server-1")
     follower = act(0.05, "stand", "server-0"), act(1, "crash", "server-4"), act(1.5, "restart", "server-4")

@@ -40,21 +40,7 @@ QUICK = {
 """By system: a cheap scenario, and the seed of its run and its actions."""
 COMPARISONS = mark_rows(
     [key for key, document in library.builtin().items() if document.compare],
-    proofs=[
-        "commit-crash-some-told",
-        "commit-three-phase-cut-in-two",
-        "edge-qos-2-forgot",
-        "edge-roaming",
-        "log-high-watermark",
-        "long-pause",
-        "multi-paxos-duel",
-        "one-slow-server",
-        "paxos-duel",
-        "raft-figure-8",
-        "raft-lease-and-clock",
-        "store-eventual",
-        "store-failover",
-    ],
+    proofs=["commit-crash-some-told", "edge-roaming", "log-high-watermark", "one-slow-server", "raft-figure-8", "store-failover"],
 )
 """The proofs are short ones, because the checkers read every request of every lane."""
 FREE_NUMBER = re.compile(rf"(?<![\w.,-]){NUMBER}(?![^“]*”)")

@@ -32,6 +32,7 @@ from tests.reports.random_branches import random_journal
 
 STRATEGIES = ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma", "least_work_left")
 PROTOCOLS = ("paxos-duel", "raft-split-vote", "store-sequential", "store-failover", "commit-one-transaction", "edge-qos-2-forgot")
+FIRST_SEEDS = [str(seed) for seed in range(12)]
 
 
 @cache
@@ -53,6 +54,7 @@ def random_lanes(seed: int) -> dict[str, Result]:
 
 
 @pytest.mark.slow
+@pytest.mark.soak_except(*FIRST_SEEDS)
 @pytest.mark.parametrize("seed", range(24))
 def test_the_order_of_the_lanes_does_not_matter(seed):
     lanes = random_lanes(seed)
@@ -65,6 +67,7 @@ def test_the_order_of_the_lanes_does_not_matter(seed):
 
 
 @pytest.mark.slow
+@pytest.mark.soak_except(*FIRST_SEEDS)
 @pytest.mark.parametrize("seed", range(24))
 def test_a_lane_that_is_worse_in_every_measure_or_ideal_is_never_recommended(seed):
     lanes = random_lanes(seed)

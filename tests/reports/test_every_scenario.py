@@ -1,7 +1,7 @@
 """Each scenario, with and without random actions: its report is true, the interfaces agree on it, and its beats match the run.
 
 A worker simulates each case once, and all checks share that simulation. In test_interfaces.py, each interface runs its own.
-The proofs have scenarios of each system, and the soak has all.
+The proofs have a scenario of each system, and the soak has all.
 """
 
 from functools import cache
@@ -19,27 +19,21 @@ from tests.reports.interfaces import check_piped_output, check_python_and_termin
 from tests.reports.random_branches import random_journal
 from tests.reports.recorded_branch import Branch, Recorder
 from tests.scenarios.beats import find_uneventful_beats
-from tests.scenarios.tiers import ONE_PER_SYSTEM
 from tests.web.conftest import client_of, no_broker, visitor  # noqa: F401
 
 pytestmark = pytest.mark.proof
 
 UNTOUCHED = (
-    "architecture-zone",
     "commit-heuristic-damage",
-    "edge-two-sites-one-value",
-    "federated-masked-sum",
     "hdfs-missing-fence",
-    "log-isolated-leader",
     "mapreduce-mean-combiner",
-    "multi-paxos-duel",
     "one-slow-server",
-    "outlier-ejection",
     "paxos-bug",
     "raft-stale-read",
     "store-failover",
 )
-"""The proofs without random actions. They differ from those with actions, so that the proofs see more scenarios."""
+WITH_ACTIONS = ("architecture-outbox", "edge-qos-2-forgot", "federated-old-answer", "log-high-watermark", "multi-paxos-gap")
+"""Together, the proofs have one scenario of each system. test_claims.py has a random branch of each."""
 
 
 def record_workers(monkeypatch) -> list[Recorder]:
@@ -102,7 +96,7 @@ def test_report_and_beats_are_true_and_interfaces_agree(check_report, key):
         assert find_uneventful_beats(document, branch.segments) == []
 
 
-@pytest.mark.soak_except(*ONE_PER_SYSTEM)
+@pytest.mark.soak_except(*WITH_ACTIONS)
 @pytest.mark.parametrize("key", library.builtin())
 def test_report_after_random_actions_is_true_and_interfaces_agree(check_report, key):
     document = library.builtin()[key]

@@ -20,8 +20,7 @@ from tests.web.html_files import content_of
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.quick_rows("commit-one-transaction-True")
-@pytest.mark.soak_except("commit-one-transaction-True", "long-pause-True", "paxos-lost-disk-False")
+@pytest.mark.soak_except("commit-one-transaction-True")
 @pytest.mark.parametrize("acts", [False, True])
 @pytest.mark.parametrize("key", builtin_files())
 def test_every_interface_gives_the_same_report_of_a_run(visitor, tmp_path, key, acts):  # noqa: F811
@@ -36,8 +35,7 @@ def test_every_interface_gives_the_same_report_of_a_run(visitor, tmp_path, key, 
         assert [*content_of(in_python.html())["languages"]["en"]["page_data"]["reports"].values()] == [report]
 
 
-@pytest.mark.quick_rows("paxos-flexible")
-@pytest.mark.soak_except("paxos-flexible", "one-slow-server")
+@pytest.mark.soak_except("paxos-flexible")
 @pytest.mark.parametrize("key", ["paxos-flexible", "one-slow-server", "store-cut-consistent", "commit-crash-all-voted-yes"])
 def test_every_interface_gives_the_same_report_of_a_comparison(visitor, key):  # noqa: F811
     scenario = builtin_scenario(key)
