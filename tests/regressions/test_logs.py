@@ -36,6 +36,7 @@ def test_log_sorted_by_completion_gives_the_original_requests():
     assert requests["duration_ns"] == approx([request["d"] * S for request in original])
 
 
+@pytest.mark.proof
 def test_queueing_in_response_times_is_not_replayed_as_work():
     log = distviz.read_log(CASES / "own-output-as-log.csv.gz", servers=15)
     assert any("queueing" in warning for warning in log.warnings)

@@ -60,6 +60,7 @@ def hunt(workload, seeds, name, *arguments):
     return (result.check for result in seed_results(trial, space, range(1, seeds + 1)))
 
 
+@pytest.mark.proof_rows("kv.py cached_cas", "forgetful_txn.py")
 @pytest.mark.parametrize("program", REPORTS)
 def test_exit_code_and_report(program):
     flags, exit_code, excerpts = REPORTS[program]
