@@ -53,7 +53,7 @@ def test_check_system_finds_nothing(key):
 
 
 @pytest.mark.proof
-@every_system
+@every_protocol
 def test_the_source_is_pure_and_its_nodes_are_isolated(key):
     report = check_system(key, {}, only=["purity", "isolation"])
     assert [str(finding) for finding in report.findings] == []
@@ -103,11 +103,12 @@ def rough_for(key, config):
     return ROUGH | {"faults": ["crash", "pause", "cut", "delay_link", "lose"]}
 
 
-@pytest.mark.quick_rows("paxos")
+@pytest.mark.quick_rows("paxos-some")
+@pytest.mark.parametrize("step", [pytest.param(4, id="some"), pytest.param(1, id="all", marks=pytest.mark.soak)])
 @every_protocol
-def test_nothing_is_changed_in_place_and_all_of_it_is_json(key):
-    """In the rough, over every Config that a built-in scenario uses. This sees fields; test_volatile_state.py checks slots."""
-    for config in configs(key):
+def test_nothing_is_changed_in_place_and_all_of_it_is_json(key, step):
+    """In the rough, over the Configs of built-in scenarios. This sees fields; test_volatile_state.py checks slots."""
+    for config in configs(key)[::step]:
         with strictly(ACTORS[key], roles(ACTORS[key])):
             run = start(ACTORS[key], 5, **config | {"nemesis": rough_for(key, config)})
             bodies = []

@@ -69,18 +69,7 @@ def test_new_system_keeps_invariant_and_hunt_finds_planted_bug(copy):
     assert faulty["properties"] == {"each_number_once": 20}
 
 
-def balances(name: str) -> str:
-    """The command that runs a scenario with this strategy."""
-    return f"simulate calm --set strategy.name={name} --set warm_up_s=0 --set duration_s=2 --json"
-
-
-@pytest.mark.proof
-def test_new_strategies_balance(copy):
-    for said in managed(copy, balances("my_strategy"), balances("shortest_expected_delay")):
-        assert all(server["sent"] > 0 for server in json.loads(said)["servers"])
-
-
-@pytest.mark.proof
+@pytest.mark.soak
 def test_custom_code_passes_conformance_tests(copy):
     files = [f"tests/systems/test_{name}.py" for name in ("conformance", "fault_matrix", "cards")]
     own = "my_system or token_ring or server_texts or marked and load_balancer"

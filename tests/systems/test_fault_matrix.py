@@ -10,11 +10,19 @@ from simulator.scenarios.action_validation import check_action
 from simulator.conformance.fault_matrix import CUT, UNTIL_NS, WHEN_NS, inject, prepare, run_on, targets
 from simulator.conformance.runner import Run
 from simulator.scenarios.mistake import Mistake
+from tests import builtin
 from tests.systems.systems import ACTORS, own_actions, start, subject
 
 pytestmark = pytest.mark.slow
 
-CELLS = [(key, spec.kind) for key, facts in ACTORS.items() for spec in facts.actions]
+
+def list_cells():
+    """The engine injects a fault in the same way everywhere, so built-in systems take turns with most faults. The soak has the rest."""
+    for row, (key, facts) in enumerate(ACTORS.items()):
+        specific = {"crash", "restart", "crash_at", *facts.actors.refuses, *(spec.kind for spec in own_actions(facts))}
+        for column, spec in enumerate(facts.actions):
+            is_kept = spec.kind in specific or key not in builtin.systems() or (row + column) % 4 == 0
+            yield pytest.param(key, spec.kind, id=f"{key}-{spec.kind}", marks=() if is_kept else pytest.mark.soak)
 
 
 def ready(key, spec, place):
@@ -25,7 +33,7 @@ def ready(key, spec, place):
     return run, found
 
 
-@pytest.mark.parametrize(("key", "kind"), CELLS, ids=map("-".join, CELLS))
+@pytest.mark.parametrize(("key", "kind"), list(list_cells()))
 def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
     facts = ACTORS[key]
     if kind in facts.actors.refuses:

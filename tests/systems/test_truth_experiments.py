@@ -130,7 +130,7 @@ def test_common_random_numbers_make_a_difference_four_times_as_sure():
     assert independent >= 4 * paired
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_an_interval_of_95_percent_holds_the_truth_in_95_of_100():
     """200 experiments of M/M/1 at 80 %, ten seeds each: mean time 5 s, 99th percentile 23.03 s."""
     base = scenario(config(0.8, [{"count": 1}]), 20_000)

@@ -48,7 +48,7 @@ def test_mm1(rho, duration_s):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("deterministic", "bounded_pareto")
+@pytest.mark.soak_except("deterministic")
 @pytest.mark.parametrize(("service", "rate", "truth", "duration_s"), [
     pytest.param(DETERMINISTIC, 0.8, 3.0, 400_000, id="deterministic"),
     pytest.param(ERLANG, 0.8, pollaczek_khinchine(0.8, 1.0, 1.25), 400_000, id="erlang", marks=pytest.mark.proof),
@@ -90,7 +90,7 @@ def test_mmc(slots, truth):
     check(config(0.8 * slots, [{"count": 1, "slots": slots}]), 1_000_000 / slots, Truth("mean", MEAN, truth, 0.005))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_share_that_waits_in_mmc():
     """From the requests a viewer sees: those whose service began later than they came."""
     options = config(8.0, [{"count": 1, "slots": 10}])
@@ -111,7 +111,7 @@ def test_the_share_that_waits_in_mmc():
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("deterministic", "hyperexponential")
+@pytest.mark.soak_except("hyperexponential")
 @pytest.mark.parametrize("service", [
     pytest.param(None, marks=pytest.mark.proof), DETERMINISTIC, HYPEREXPONENTIAL,
 ], ids=["exponential", "deterministic", "hyperexponential"])
@@ -155,7 +155,7 @@ def test_round_robin_over_sixteen_servers():
           Truth("mean", MEAN, 5.480, 0.02), Truth("p99", P99, 25.23, 0.03))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_shortest_of_sixteen_queues():
     """No formula is known; the values are from simulations, good to 2 % (the Markov chain gives 1.578 ± 0.003)."""
     check(config(14.4, [{"count": 16}], JSQ), 45_000,

@@ -37,7 +37,7 @@ def test_four_timers_through_simulate(chosen):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("4-15", "3-40")
+@pytest.mark.soak_except("3-40")
 @pytest.mark.parametrize(("timers", "delay_ms"), [
     (4, 15), pytest.param(2, 15, marks=pytest.mark.proof), (3, 40), pytest.param(5, 3, marks=pytest.mark.proof),
     pytest.param(9, 10, marks=pytest.mark.proof)])

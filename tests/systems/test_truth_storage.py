@@ -35,6 +35,7 @@ def metrics(protocol) -> dict:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("2-0.8-0.8333333333333333")
 @pytest.mark.parametrize(("w", "seconds", "truth"), [
     (2, 0.8, 1 / 3 + 1 / 2), *(pytest.param(*one, marks=pytest.mark.proof) for one in ((1, 1.4, 1 / 3), (3, 0.8, 1 / 3 + 1 / 2 + 1)))])
 def test_waiting_for_w_of_three_exponential_round_trips(w, seconds, truth):
@@ -73,7 +74,7 @@ def test_the_closed_form_of_lnkd_ssd_has_its_99_9th_percentile_at_66_hundredths(
     assert there_and_back(0.650) ** 3 > 0.001 > there_and_back(0.660) ** 3
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_lnkd_ssd_reads_and_writes_have_their_99_9th_percentile_at_66_hundredths_of_a_millisecond():
     """Pooled over ten seeds; .66 lies between the order statistics between which the percentile lies with 95 % (7,000 each)."""
     legs = dict.fromkeys(("write", "acknowledgement", "read", "response"), LNKD_SSD)
@@ -92,6 +93,7 @@ def test_lnkd_ssd_reads_and_writes_have_their_99_9th_percentile_at_66_hundredths
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("3-1-1-0.9")
 @pytest.mark.parametrize(("n", "r", "w", "seconds"), [(3, 1, 1, 0.9), pytest.param(5, 2, 2, 1.5, marks=pytest.mark.proof)])
 def test_a_read_misses_the_last_k_writes_as_often_as_random_quorums_miss_each_other(n, r, w, seconds):
     """P = (C(N - W, R) / C(N, R)) ** k, for k = 1, 2 (half-width at most 12 %)."""

@@ -29,8 +29,7 @@ def behind_a_cache(rate_per_s, rates, hit_share):
     }
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("800-rates0-0.8-400-4.484")
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("rate_per_s", "rates", "hit_share", "seconds", "theory"),
     [(800, (2000, 250, 300), 0.8, 400, 4.484), (800, (2000, 250, 300), 0.7, 2000, 35.83), (300, (1000, 400, 400), 0.0, 1000, 21.43)],

@@ -63,7 +63,7 @@ def test_maximum_below_minimum_is_rejected():
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("2-0.5", "2-None")
+@pytest.mark.soak_except("2-0.5")
 @pytest.mark.parametrize(("cores", "request_cores"), [(1, None), (2, None), (2, 0.5)])
 def test_instances_equal_a_recount_from_the_calls(cores, request_cores):
     """A call's work is the last 20 ms before its response. New instances are measured at the next sync, so the plain formula applies."""

@@ -46,7 +46,7 @@ def test_batched_segments_equal_single_ones_under_random_faults():
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("architecture-outbox", "architecture-slow-headers")
+@pytest.mark.soak_except("architecture-outbox")
 @pytest.mark.parametrize("key", [key for key, document in builtin().items() if document.system == "architecture"][::4])
 def test_batched_segments_equal_single_ones_in_built_in_scenarios(key):
     assert results(batched(builtin()[key]), 0) == results(play.prepare(builtin()[key]), 0)

@@ -30,6 +30,7 @@ def reads(found):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("False-0.2")
 @pytest.mark.parametrize(("aside", "jitter"), [(False, 0.2), (True, 1.0)])
 def test_jitter_spreads_lifetimes_evenly_around_the_ttl(aside, jitter):
     found = observed(shop(aside, users(1000, things=1), ttl_s=0.05, ttl_jitter=jitter), 20)

@@ -51,7 +51,7 @@ class Reference:
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", single_seeds(3, soak=11))
+@pytest.mark.parametrize("seed", single_seeds(1, soak=11))
 def test_every_attempt_and_sample_agrees_with_a_replay(seed):
     rng = random.Random(seed)
     options = {

@@ -261,6 +261,17 @@ FAMILIES = (
 )
 
 
+@pytest.mark.soak_except(
+    "erlang_b-1",
+    "mg1-1",
+    "jackson-1",
+    "machine_repairman-1",
+    "fork_join-1",
+    "layered_retries-1",
+    "deadline-1",
+    "connection_pool-1",
+    "processor_sharing-1",
+)
 @pytest.mark.parametrize("seed", single_seeds(1, soak=4))
 @pytest.mark.parametrize("family", FAMILIES)
 def test_a_diagram_agrees_with_its_closed_form(family, seed):

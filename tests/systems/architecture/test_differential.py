@@ -23,7 +23,8 @@ def test_deterministic_diagram_matches_simpy_exactly(some):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("seed", single_seeds(1, soak=18))
+@pytest.mark.soak_except("4")  # the control of the planted bug NoJitter
+@pytest.mark.parametrize("seed", range(1, 19))
 def test_random_diagram_matches_simpy_statistically(seed):
     assert statistical_differences(diagram(seed)) == {}
 
@@ -61,13 +62,14 @@ class CorrelatedErrors(Model):
         return hash((request.key, self.env.now // 10**9, endpoint.errors)) % 1009 < 1009 * endpoint.errors
 
 
-@pytest.mark.quick_rows("IgnoresDeadline")
-@pytest.mark.parametrize("bug", [IgnoresDeadline, IgnoresBudget, LongerBacklog])
-def test_the_exact_comparison_finds_a_planted_bug(bug):
-    assert any(exact_differences(diagram(seed, exact=True), model=bug) for seed in range(1, 21))
+@pytest.mark.quick_rows("IgnoresDeadline-3")
+@pytest.mark.parametrize(("bug", "seed"), [(IgnoresDeadline, 3), (IgnoresBudget, 18), (LongerBacklog, 3)])
+def test_the_exact_comparison_finds_a_planted_bug(bug, seed):
+    assert exact_differences(diagram(seed, exact=True), model=bug)
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("NoJitter-4")
 @pytest.mark.parametrize(("bug", "seed"), [(NoJitter, 4), (CorrelatedErrors, 13)])
 def test_the_statistical_comparison_finds_a_planted_bug(bug, seed):
     assert statistical_differences(diagram(seed), model=bug)
@@ -83,8 +85,8 @@ def test_deterministic_diagram_with_patterns_matches_simpy_exactly(first):
     assert {seed: found for seed in range(first, first + 15) if (found := exact_differences(diagram(seed, True, patterns=True)))} == {}
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("seed", single_seeds(1, soak=6))
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", range(1, 7))
 def test_random_diagram_with_patterns_matches_simpy_statistically(seed):
     assert statistical_differences(diagram(seed, patterns=True), seconds=2) == {}
 
@@ -106,15 +108,15 @@ class CallbacksNeedNoThread(Model):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("bug", [NeverFills, IgnoresPaths, CallbacksNeedNoThread])
-def test_the_exact_comparison_finds_a_planted_bug_in_a_pattern(bug):
-    assert any(exact_differences(diagram(seed, True, patterns=True), model=bug) for seed in range(1, 61))
+@pytest.mark.parametrize(("bug", "seed"), [(NeverFills, 4), (IgnoresPaths, 15), (CallbacksNeedNoThread, 3)])
+def test_the_exact_comparison_finds_a_planted_bug_in_a_pattern(bug, seed):
+    assert exact_differences(diagram(seed, True, patterns=True), model=bug)
 
 
 # Connection pools, time slices, deadlines that are not propagated, and the expiry of cache entries
 
 
-@pytest.mark.parametrize("some", [*seeds(6, 12), *fixed_soak_seeds(80, pieces=2)])
+@pytest.mark.parametrize("some", [*seeds(6, 0), *fixed_soak_seeds(80, pieces=2)])
 def test_deterministic_diagram_with_limits_matches_simpy_exactly(some):
     """A pool starts one call when another ends, so events can tie after all. Seed 88 is the first in which their order matters."""
     assert {seed: found for seed in some if (found := exact_differences(diagram_with_limits(seed, True), model=LimitsModel))} == {}

@@ -45,7 +45,7 @@ def test_figures_match_a_recount_of_the_calls(key, seconds):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("3", "45")
+@pytest.mark.soak_except("45")
 @pytest.mark.parametrize("length", [3, 20, 45, 400])
 def test_sliding_p99_equals_that_of_each_window_sorted(length):
     random, window, seen = np.random.default_rng(length), SlidingP99(3), []

@@ -32,7 +32,7 @@ def test_syn_flood_rejection_rate_matches_erlang_b(table, bad_per_s, refused):
     assert refused_share(go(built(attacked(5, bad_per_s, 63, connections=table, cookies=True), seconds=400, keep=False), 400)) == 0
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_seven_attempts_get_most_requests_through_a_syn_flood():
     """1 - 0.8375^7 assumes independent attempts. Slots are freed in waves, 63 s after they were taken, so backoffs span a whole wave."""
     config = attacked(0.5, 100, 63, connections=1024, work=constant(0.001))

@@ -45,6 +45,7 @@ def test_a_cold_instance_gets_faster_in_ten_steps(instance, actions):
     assert {call.done_ns - call.sent_ns for call in requests_at(seen, "web-1")} == {10 * MS}
 
 
+@pytest.mark.soak_except("round_robin")
 @pytest.mark.parametrize("strategy", ["round_robin", "random"])
 def test_slow_start_ramps_an_instance_linearly(strategy):
     balancer = {"kind": "balancer", "target": "web", "strategy": {"name": strategy}}

@@ -18,14 +18,7 @@ RATE, SERVERS, WORK = 400.0, 5, {"law": "exponential", "mean_ms": 10.0}
 MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}
 
 
-@pytest.mark.soak_except(
-    "bounded_ring_hash",
-    "client_side_weighted_round_robin",
-    "join_idle_queue",
-    "least_connections",
-    "least_work_left",
-    "peak_ewma",
-)
+@pytest.mark.soak_except("bounded_ring_hash", "peak_ewma", "join_idle_queue")
 @pytest.mark.parametrize("strategy", strategies())
 def test_balancer_component_matches_the_load_balancer_system(strategy):
     """Each request reaches the same instance at the same time, and leaves it at the same time."""

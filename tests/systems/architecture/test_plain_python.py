@@ -30,7 +30,7 @@ def both_ways(monkeypatch, config, seconds, *actions):
         yield run.summary()
 
 
-@pytest.mark.soak_except("fortress", "pooled")
+@pytest.mark.soak_except("fortress")
 @pytest.mark.parametrize("drawing", [shop, fortress, pooled])
 def test_faults_have_the_same_effect(monkeypatch, drawing):
     plain, compiled = both_ways(monkeypatch, drawing(), 10)
@@ -42,7 +42,7 @@ def test_probes_errors_and_slow_start_have_the_same_effect(monkeypatch):
     assert plain == compiled
 
 
-@pytest.mark.soak_except("client_side_weighted_round_robin", "join_idle_queue", "least_work_left", "maglev", "prequal0")
+@pytest.mark.soak_except("maglev", "prequal0")
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: strategy["name"])
 def test_strategies_match_when_interpreted(monkeypatch, strategy):
     parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy}, service("app", at_rate(20), instances=4)]

@@ -23,7 +23,7 @@ def cause(summary):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("0-1", "-1-2", "0-5", "1-5", "1-8")
+@pytest.mark.soak_except("0-5", "1-5")
 @pytest.mark.parametrize("threads", [1, 2, 5, 8])
 @pytest.mark.parametrize("spare", [-3, -1, 0, 1, 2])
 def test_burst_deadlocks_exactly_if_it_takes_every_thread(threads, spare):

@@ -29,7 +29,7 @@ def web(instances, rate_per_s=100, ms=10, **rollout):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("10-options0-3-2", "1-options1-1-0", "3-options2-0-1", "10-options6-2-1")
+@pytest.mark.soak_except("10-options0-3-2", "3-options2-0-1")
 @pytest.mark.parametrize(
     ("instances", "options", "surge", "unavailable"),
     [

@@ -35,7 +35,7 @@ def test_under_random_faults(diagram):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("architecture-cold-starts", "architecture-rolling-deploy")
+@pytest.mark.soak_except("architecture-rolling-deploy")
 @pytest.mark.parametrize("key", [key for key, document in builtin().items() if document.system == "architecture"])
 def test_in_every_built_in_scenario(key):
     assert_same(builtin()[key], [-22, -1])

@@ -9,6 +9,18 @@ from tests.systems.consensus.traces import SEEDS, having, setups, traced
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.soak_except(
+    "raft-1 seed",
+    "paxos-1 seed",
+    "multi_paxos-1 seed",
+    "paxos-commit-1 seed",
+    "three-phase-1 seed",
+    "dynamo-1 seed",
+    "abd-1 seed",
+    "causal-1 seed",
+    "chain-1 seed",
+    "transactions-1 seed",
+)
 @pytest.mark.parametrize("seeds", SEEDS)
 @pytest.mark.parametrize("name", setups())
 def test_every_operation_and_message_has_one_outcome(name, seeds):

@@ -238,7 +238,16 @@ def connections(count, actions):
     ]
 
 
-@pytest.mark.proof_rows("54-crash-device-0", "54-crash-site-0")
+@pytest.mark.proof_rows("54-crash-device-0")
+@pytest.mark.soak_except(
+    "54-crash-device-0",
+    "54-pause-site-0",
+    "54-cut-site-0->device-0",
+    "54-reset-site-0",
+    "93.5-crash-site-0",
+    "93.5-pause-device-0",
+    "93.5-cut-device-0->site-0",
+)
 @pytest.mark.parametrize(
     "fault",
     [

@@ -48,7 +48,7 @@ def test_delivery_count_after_a_lost_packet(qos, kind, forgets, deliveries):
 # Random packet loss
 
 
-@pytest.mark.soak_except("1-0.2-100-0.06", "2-0.2-100-0.06", "2-0.3-1500-0.01")
+@pytest.mark.soak_except("1-0.2-100-0.06", "2-0.2-100-0.06")
 @pytest.mark.parametrize(
     ("loss", "readings", "within"),
     [(0.2, 100, 0.06), *(pytest.param(loss, 1500, 0.01, marks=pytest.mark.proof) for loss in (0.1, 0.3, 0.2))],

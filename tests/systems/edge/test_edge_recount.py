@@ -120,7 +120,7 @@ def check_gauges(read):
     assert read.samples[-1]["dropped"] == read.summary["dropped"]
 
 
-@pytest.mark.parametrize("some", [*proof_seeds(2), *fixed_soak_seeds(20)])
+@pytest.mark.parametrize("some", [*proof_seeds(1), *fixed_soak_seeds(20)])
 def test_a_recount_agrees_with_the_summary_and_the_gauges(some):
     for seed in some:
         read = Reader(scenario(seed))

@@ -31,7 +31,7 @@ def test_all_readings_reach_cloud_and_dead_device_will_is_published():
     assert (found["wills"], round(found["a_will_is_published"], 1), found["nodes"]["cloud-0"].offline) == (1, 56.2, 0)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_one_hour_uplink_outage():
     small, large, newest = (lane("uplink-hour", number) for number in range(3))
     assert (round(small["full_s"]), small["spool_most"], small["dropped"], round(small["drained_s"])) == (523, 262, 1544, 174)
@@ -39,7 +39,7 @@ def test_one_hour_uplink_outage():
     assert newest["age_s"] < small["age_s"] < large["age_s"]
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_only_initial_jitter_ends_reconnect_storm():
     assert [lane("everybody-reconnects", number)["connected"] for number in range(3)] == [200, 200, 1000]
     assert round(lane("everybody-reconnects", 0)["all_are_connected"]) == 60

@@ -58,6 +58,13 @@ def facts(world):
 
 
 @pytest.mark.quick_rows("federated-masked-sum", "federated-old-answer")
+@pytest.mark.soak_except(
+    "federated-two-liars",
+    "federated-server-dies",
+    "federated-privacy-budget",
+    "federated-masked-sum",
+    "federated-old-answer",
+)
 @pytest.mark.parametrize("key", [key for key, scenario in builtin().items() if scenario.system == "federated_learning"])
 def test_beat_claims_hold_at_beat_time(key):
     playing = prepare(builtin()[key], keep=False)

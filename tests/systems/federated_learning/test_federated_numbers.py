@@ -51,6 +51,7 @@ def holds(name: str, rounds: int) -> None:
             assert fmean(run[f"accuracy_{number}"] for run in runs) == pytest.approx(mean, abs=3 * deviation / 10**0.5), number
 
 
+@pytest.mark.soak_except("FedSGD-5", "equal-1", "2 of 20, FedProx-5", "5 of 20, SCAFFOLD-20")
 @pytest.mark.parametrize(
     ("name", "rounds"), [("FedSGD", 5), ("equal", 1), ("2 of 20", 5), ("2 of 20, FedProx", 5), ("5 of 20, SCAFFOLD", 20)]
 )

@@ -22,6 +22,7 @@ UPDATES = np.array([[1.0, 10.0], [2.0, 30.0], [3.0, 20.0], [5.0, 25.0], [100.0, 
 
 
 @pytest.mark.quick_rows("equal-fedsgd")
+@pytest.mark.soak_except("shards-fedsgd", "dirichlet-fedavg", "equal-fedsgd")
 @pytest.mark.parametrize("step", ONE_STEP, ids=lambda step: step["algorithm"])
 @pytest.mark.parametrize("data", SPLITS, ids=lambda data: data["split"])
 def test_one_full_batch_step_of_all_clients_is_centralised_gradient_descent(data, step):

@@ -142,7 +142,7 @@ CHECKS = {
 }
 
 
-@pytest.mark.soak_except("first-rounds", "masked-sum", "old-answer", "server-dies", "two-digits", "thin-uplink")
+@pytest.mark.soak_except("thin-uplink", "masked-sum")
 @pytest.mark.parametrize(
     "key", [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"]
 )

@@ -30,6 +30,12 @@ def share_of_the_new_server(options, sessions):
     return servers[1] / servers.total()
 
 
+@pytest.mark.soak_except(
+    "sessions0-0-cookies",
+    "sessions1-0-connections",
+    "sessions2-0.5-cookies",
+    "sessions3-0.1967346701436833-connections",
+)
 @pytest.mark.parametrize("affinity", [COOKIES, CONNECTIONS], ids=["cookies", "connections"])
 @pytest.mark.parametrize(
     ("sessions", "expected"),
@@ -58,6 +64,7 @@ def cached(strategy, capacity=50, **options):
     } | options
 
 
+@pytest.mark.soak_except("random-1", "random-1000", "ring_hash-7", "bounded_ring_hash-50")
 @pytest.mark.parametrize("capacity", [1, 7, 50, 1000])
 @pytest.mark.parametrize("strategy", ["random", "ring_hash", "bounded_ring_hash"])
 def test_every_hit_and_miss_is_that_of_pythons_lru_cache(strategy, capacity):

@@ -39,7 +39,7 @@ def outcomes(run):
 # Layer 7
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_a_proxys_cores_are_a_queue_of_their_own():
     """TRUTH: M/M/1 is not it (work is constant): M/D/1 at 0.8 has mean time 3 service times; here in front of idle servers."""
     found = []

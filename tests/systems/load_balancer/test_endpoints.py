@@ -91,6 +91,7 @@ def test_endpoint_can_have_dedicated_servers() -> None:
     assert {(row["kind"], row["server"]) for row in requests(run)} == {(0, 3), (0, 4), (1, 0), (1, 1), (1, 2)}
 
 
+@pytest.mark.soak_except("power_of_two-seeds 0-0", "join_idle_queue-seeds 0-0")
 @pytest.mark.parametrize("tried", [*proof_seeds(1, first=0), *fixed_soak_seeds(4, first=0)])
 @pytest.mark.parametrize("strategy", ["power_of_two", "round_robin", "least_connections", "join_idle_queue"])
 def test_kernel_and_oracle_agree_on_endpoints(strategy: str, tried: range) -> None:

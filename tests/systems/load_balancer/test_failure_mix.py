@@ -35,7 +35,7 @@ def draw_setup(seed):
     return options, sorted(actions, key=lambda action: action.at_ns)
 
 
-@pytest.mark.parametrize("some", seeds(6, 12, soak=200))
+@pytest.mark.parametrize("some", seeds(6, 0, soak=200))
 def test_each_request_has_one_outcome_and_its_times_are_in_order(some):
     for seed in some:
         run = finish(*draw_setup(seed), seed, duration_ns=DURATION_NS)

@@ -45,7 +45,7 @@ def in_order(run_rows):
     return {one["k"]: one for one in run_rows}
 
 
-@pytest.mark.proof_rows("hyperexponential-10x1", "hyperexponential-1x1")
+@pytest.mark.soak_except("exponential-1x1", "hyperexponential-2x5+6x1")
 @pytest.mark.parametrize(("servers", "rate"), [
     ([{"count": 10}], 850), ([{"count": 4, "slots": 3}], 1000), ([{"count": 2, "slots": 5}, {"count": 6}], 1400), ([{"count": 1}], 80),
 ], ids=["10x1", "4x3", "2x5+6x1", "1x1"])

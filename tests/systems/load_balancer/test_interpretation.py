@@ -49,14 +49,7 @@ def test_interpreted_strategy_can_use_numpy_methods(monkeypatch):
     assert requests(after_a_second(lowest)) == told != []
 
 
-@pytest.mark.soak_except(
-    "peak_ewma-50-seeds 1-1",
-    "least_request-seeds 1-1",
-    "bounded_ring_hash-110-seeds 1-1",
-    "sticky_cookie-seeds 1-1",
-    "haproxy_hash-True-seeds 1-1",
-    "nginx_hash-ip-seeds 1-1",
-)
+@pytest.mark.soak_except("least_request-seeds 1-1", "nginx_hash-ip-seeds 1-1")
 @pytest.mark.parametrize("tried", [*proof_seeds(1), *soak_seeds(20)])
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_interpreted_kernel_matches_oracle_under_faults(strategy, tried):

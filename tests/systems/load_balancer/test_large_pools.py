@@ -14,7 +14,14 @@ from tests.systems.load_balancer.twins import STRATEGIES, compare
 pytestmark = pytest.mark.slow
 
 INDEXED = [strategy for strategy in STRATEGIES if named(strategy["name"]).index]
+COSTLY_VARIANTS = ("least_request-5-0.5", "sticky_cookie", "power_of_two-3-True")
+"""In the soak. Each of these strategies has another row."""
 DURATION_NS = 1500 * MS
+
+
+def make_row(strategy: dict):
+    name = "-".join(map(str, strategy.values()))
+    return pytest.param(strategy, id=name, marks=pytest.mark.soak if name in COSTLY_VARIANTS else ())
 
 
 def draw_pool(draw: random.Random, strategy: dict) -> dict:
@@ -46,7 +53,7 @@ def draw_faults(draw: random.Random, servers: int) -> list[Action]:
 
 
 @pytest.mark.parametrize("tried", [pytest.param(range(1, 2), id="1 seeds"), *soak_seeds(20)])
-@pytest.mark.parametrize("strategy", INDEXED, ids=lambda strategy: "-".join(map(str, strategy.values())))
+@pytest.mark.parametrize("strategy", [make_row(strategy) for strategy in INDEXED])
 def test_an_index_chooses_what_a_scan_chooses(strategy, tried):
     for seed in tried:
         draw = random.Random(f"large {strategy} {seed}")

@@ -63,8 +63,8 @@ def test_lean_kernel_matches_oracle_and_full_kernel(strategy: str, monkeypatch: 
             assert story(options, actions) == told
 
 
-@pytest.mark.proof_rows("1", "2", "3", "4")
-@pytest.mark.soak_except("0", "1", "2", "3", "4")
+@pytest.mark.proof_rows("1")
+@pytest.mark.soak_except("1", "0")
 @pytest.mark.parametrize("seed", range(24))
 def test_kernel_for_the_flags_matches_oracle(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv(choice.VARIABLE, "wasm")

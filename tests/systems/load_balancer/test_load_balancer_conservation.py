@@ -47,7 +47,7 @@ def test_the_samples_add_up(some):
             assert sample["in_system"] == in_system and sample["queued"] == sum(sample["servers"]), (seed, sample)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_random_setups_reach_every_outcome_of_a_request():
     seen = {row["outcome"] for seed in range(1, 41) for row in faulty_run(seed).requests}
     assert seen >= {

@@ -12,16 +12,10 @@ from tests.systems.load_balancer.twins import STRATEGIES, Recording, compare, dr
 
 
 @pytest.mark.soak_except(
-    "round_robin-seeds 1-1",
     "smooth_weighted_round_robin-seeds 1-1",
-    "least_request-seeds 1-1",
-    "first-seeds 1-1",
-    "haproxy_hash-seeds 1-1",
-    "haproxy_leastconn-seeds 1-1",
-    "haproxy_round_robin-True-seeds 1-1",
-    "nginx_hash-ip-seeds 1-1",
-    "caddy_random_choose-seeds 1-1",
     "traefik_round_robin-seeds 1-1",
+    "caddy_random_choose-seeds 1-1",
+    "haproxy_leastconn-seeds 1-1",
 )
 @pytest.mark.parametrize("tried", [*proof_seeds(1), *soak_seeds(2)])
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))

@@ -13,7 +13,7 @@ from simulator.parts.load.laws import InputMissing, recorded_requests
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.kernel import initial_state
 from simulator.systems.load_balancer.kernel.route_state import new_routes
-from tests.proof import proof_seeds
+from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.load_balancer.drawn import drawn_proxy, drawn_routes
 from tests.systems.load_balancer.faulty_runs import finish
 from tests.systems.load_balancer.twins import Recording, compare, drawn_actions, drawn_options
@@ -42,7 +42,7 @@ def compare_drawn(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("tried", proof_seeds(16))
+@pytest.mark.parametrize("tried", [*proof_seeds(6), *fixed_soak_seeds(16)])
 def test_kernel_and_oracle_agree_on_routes(tried):
     assert sum(compare_drawn(seed) for seed in tried) > 40
 

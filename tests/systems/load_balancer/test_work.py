@@ -24,8 +24,8 @@ def curve_of(arrivals: dict):
     return cumulated(Config.model_validate({"arrivals": arrivals}).arrivals)
 
 
-@pytest.mark.parametrize(("arrivals", "work"), [  # every other pair, so each law meets several kinds of work
-    pytest.param(arrivals, work, id=f"{arrivals['law']}{row}-work{column}", marks=pytest.mark.soak if (row + column) % 2 else ())
+@pytest.mark.parametrize(("arrivals", "work"), [  # each kind of work under one law, and the other pairs in the soak
+    pytest.param(arrivals, work, id=f"{arrivals['law']}{row}-work{column}", marks=pytest.mark.soak if (column - row) % 4 else ())
     for row, arrivals in enumerate(ARRIVALS[4:8]) for column, work in enumerate(WORK[1:])
 ])
 def test_kernel_and_oracle_agree_on_all_work(arrivals, work):
@@ -153,6 +153,7 @@ def mean_response(clients: int, think_ms: float, service_ms: float) -> float:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1-50", "20-250")
 @pytest.mark.parametrize(("clients", "think_ms"), [(1, 50), (20, 250), pytest.param(60, 250, marks=pytest.mark.proof)])
 def test_closed_clients_wait_as_long_as_mean_value_analysis_says(clients, think_ms):
     found = []
@@ -222,8 +223,8 @@ def test_an_attack_adds_its_requests_and_changes_nobody_elses():
     assert summary["classes"][1]["ok"] == sum(row["outcome"] == OK for row in theirs)
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize(("slow", "parts", "truth"), [(0.01, 100, 0.634), pytest.param(0.0001, 2000, 0.1813, marks=pytest.mark.soak)])
+@pytest.mark.soak
+@pytest.mark.parametrize(("slow", "parts", "truth"), [(0.01, 100, 0.634), (0.0001, 2000, 0.1813)])
 def test_a_fan_out_is_slow_as_soon_as_one_of_its_parts_is(slow, parts, truth):
     """Parts last exponentially long and never wait; "slow" is what one of them exceeds with the probability given."""
     options = {"arrivals": {"law": "deterministic", "rate_per_s": 2}, "fan_out": parts, "strategy": {"name": "round_robin"},

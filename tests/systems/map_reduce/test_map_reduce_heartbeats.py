@@ -82,6 +82,7 @@ def test_elision_preserves_scenario(key):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("mapreduce-lost-output-1", "mapreduce-two-attempts-1", "mapreduce-master-dies-1")
 @pytest.mark.parametrize("seed", single_seeds(1, soak=3))
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_elision_preserves_hunt(key, seed):
@@ -89,11 +90,13 @@ def test_elision_preserves_hunt(key, seed):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("usual", "no delay", "several jobs", "timeout = interval")
 @pytest.mark.parametrize("setup", SETUPS)
 def test_elision_preserves_action_effects(setup):
     assert_same(document(QUICK | SETUPS[setup], 35, FAULTS), 1)
 
 
+@pytest.mark.soak_except("slow network-seeds 1-1", "slow disks-seeds 1-1", "timeout < interval-seeds 1-1")
 @pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(10)])
 @pytest.mark.parametrize("setup", SETUPS)
 def test_elision_preserves_runs_under_faults(setup, tried):

@@ -51,8 +51,9 @@ def test_a_combiner_sends_a_third_of_the_records():
     found = [summary(drawn, 40, seed=seed) for seed in range(1, 4)]
     assert {metrics["pairs"] for metrics in found} == {20_000}
     assert sum(metrics["records"] for metrics in found) / 3 == pytest.approx(6675, rel=0.01)
-    assert summary(drawn | {"combiner": False}, 40)["records"] == 20_000
-    assert summary(drawn | {"combiner": False}, 40)["largest"] == pytest.approx(0.19818, rel=0.02)
+    uncombined = summary(drawn | {"combiner": False}, 40)
+    assert uncombined["records"] == 20_000
+    assert uncombined["largest"] == pytest.approx(0.19818, rel=0.02)
 
 
 @pytest.mark.parametrize(("faulty", "combiner", "value"), [("none", True, 4), ("none", False, 4), ("averages_averages", True, 6)])

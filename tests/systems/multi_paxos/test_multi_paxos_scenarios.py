@@ -94,7 +94,7 @@ def test_the_replica_that_lags_behind():
     assert 9 < found["reached"]["the_leader_changes"] < 9.5 and 9 < found["reached"]["a_replica_catches_up"] < 9.5
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_bug():
     assert told("multi-paxos-bug")["broken"]["one_command_a_slot"] == pytest.approx(7.63, abs=0.05)
     assert 4 <= len(searched(builtin()["multi-paxos-bug"], range(1, 9))[0]) <= 7, "two of three"

@@ -73,7 +73,7 @@ def test_flexible_quorums():
     assert told("paxos-flexible", lane=1)["metrics"]["values"] == 0
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_bug():
     assert set(told("paxos-bug", seed=70)["broken"]) == {"agreement", "promise_kept"}
     assert 20 <= len(searched(builtin()["paxos-bug"], range(1, 201))[0]) <= 30, "some seeds trigger it, and most do not"

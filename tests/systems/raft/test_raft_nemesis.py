@@ -19,6 +19,7 @@ def run(config: dict, seed: int, span_ns: int):
     return protocol.cluster.telling
 
 
+@pytest.mark.soak_except("0-seeds 1-50", "1-seeds 1-50", "2-seeds 1-50")
 @pytest.mark.parametrize("tried", [*proof_seeds(50), *soak_seeds(250)])
 @pytest.mark.parametrize("place", range(len(RIGHT)))
 def test_nothing_is_broken_and_everything_comes_about(place, tried):

@@ -69,6 +69,7 @@ def waits_ms(followers: int, seed: int, duration_s: float) -> dict:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("2-1.5")
 @pytest.mark.parametrize(("followers", "expected"), [(2, 1.5), (4, 25 / 12)])
 def test_an_acknowledgement_waits_for_the_slowest_follower(followers, expected):
     means = [waits_ms(followers, seed, 20)["mean"] for seed in range(10)]

@@ -168,6 +168,21 @@ def test_every_scenario_has_its_claims():
     "log-group-slow-handler",
     "log-group-lost-work",
 )
+@pytest.mark.soak_except(
+    "log-acks",
+    "log-group-rolling-restart",
+    "log-group-two-owners",
+    "log-first-records",
+    "log-last-replica",
+    "log-high-watermark",
+    "log-zombie",
+    "log-isolated-leader",
+    "log-late-write",
+    "log-silent-follower",
+    "log-bug-to-find",
+    "log-group-slow-handler",
+    "log-group-lost-work",
+)
 @pytest.mark.parametrize("key", CLAIMS)
 def test_beat_claims_hold_at_beat_time(key):
     playing = prepare(builtin()[key], keep=False)

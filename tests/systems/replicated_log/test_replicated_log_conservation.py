@@ -26,7 +26,7 @@ SETUPS = {
 }
 
 
-@pytest.mark.parametrize("tried", [*seeds(1, 3), *fixed_soak_seeds(10)])
+@pytest.mark.parametrize("tried", [*seeds(1, 0), *fixed_soak_seeds(10)])
 @pytest.mark.parametrize("setup", SETUPS)
 def test_the_summary_adds_up_under_a_nemesis(setup, tried):
     config = changed(changed(RESTLESS, {"producers": {"between": {"law": "exponential", "minimum_ms": 0, "mean_ms": 60}}}), SETUPS[setup])

@@ -56,6 +56,7 @@ def differences(document, seed=None):
 
 
 @pytest.mark.quick_rows("log-high-watermark", "log-isolated-leader", "log-late-write")
+@pytest.mark.soak_except("log-last-replica", "log-group-lost-work", "log-high-watermark", "log-isolated-leader", "log-late-write")
 @pytest.mark.parametrize(
     "key",
     [
@@ -83,6 +84,14 @@ def test_elision_is_exact_under_faults(setup, tried):
 
 
 @pytest.mark.proof_rows("session below heartbeat", "session equals heartbeat")
+@pytest.mark.soak_except(
+    "session equals heartbeat",
+    "short election timeout",
+    "one controller",
+    "five controllers",
+    "lag limit below the fetch wait",
+    "slow disks and late starts",
+)
 @pytest.mark.parametrize(
     "more",
     [

@@ -57,6 +57,7 @@ def checked(document, seed=None, groups=1):
 
 
 @pytest.mark.quick_rows("no consumer")
+@pytest.mark.soak_except("dead consumer", "one of two groups", "rebalance that waits", "no consumer")
 @pytest.mark.parametrize("case", GROWING)
 def test_growing_lag_is_reported_without_drain_time(case):
     more, actions = GROWING[case]
@@ -84,6 +85,7 @@ def test_offline_partition_lag_persists():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("slow-latest", "dead-latest", "back-earliest")
 @pytest.mark.parametrize("reset", ["latest", "earliest"])
 @pytest.mark.parametrize("consumer", ["slow", "dead", "back"])
 def test_records_expired_unread_are_counted_but_not_as_processed(consumer, reset):
@@ -110,6 +112,7 @@ def test_lag_drain_time_estimate_is_accurate():
     assert recount.figures["lag_worked_off"] == (gone_ns - peak_ns) / 1e9 and 40e9 < gone_ns < 43e9
 
 
+@pytest.mark.soak_except("consumer-seeds 1-1")
 @pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(4)])
 @pytest.mark.parametrize("protocol", ["none", "consumer"])
 def test_the_recount_agrees_under_a_nemesis(protocol, tried):

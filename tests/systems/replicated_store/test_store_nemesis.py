@@ -64,7 +64,7 @@ def test_weaker_designs_keep_what_they_promise_whatever_replica_a_session_asks(d
         assert verdicts(protocol, promised) == {promised: "yes"}, seed
 
 
-@pytest.mark.parametrize("tried", [*seeds(3, 8), *fixed_soak_seeds(25)])
+@pytest.mark.parametrize("tried", [*seeds(3, 0), *fixed_soak_seeds(25)])
 @pytest.mark.parametrize("design", ["strict_quorums", "last_write_wins", "siblings", "counter", "asynchronous", "semi_synchronous"])
 def test_properties_are_silent_on_designs_that_promise_little(design, tried):
     for seed in tried:

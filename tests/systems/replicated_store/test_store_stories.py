@@ -79,7 +79,7 @@ def test_dynamo_keeps_a_write_while_fewer_than_w_of_its_replicas_are_gone():
     assert story.read(1, "x") == "1"
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_a_thousand_crashes_lose_no_acknowledged_write_of_a_strong_design():
     """Replicas fail by themselves, two of three at times; clients write a minute long and then read."""
     crashes = 0

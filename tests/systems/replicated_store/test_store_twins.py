@@ -13,11 +13,11 @@ OF_STORE = {name: setup for name, setup in setups().items() if setup.system == "
 MODELS = {setup.scenario: setup.invariant for setup in OF_STORE.values() if setup.in_history}
 
 
-@pytest.mark.parametrize("count", [pytest.param(2, marks=pytest.mark.proof), pytest.param(None, id="all", marks=pytest.mark.soak)])
+@pytest.mark.soak
 @pytest.mark.parametrize("setup", [pytest.param(setup, id=name) for name, setup in OF_STORE.items() if not setup.in_history])
-def test_the_correct_version_violates_nothing_under_the_searched_seeds(setup, count):
+def test_the_correct_version_violates_nothing_under_the_searched_seeds(setup):
     model = MODELS.get(setup.scenario)
-    for seed in setup.seeds[:count]:
+    for seed in setup.seeds:
         playing = played(setup.scenario("none", seed), seed)
         assert playing.breaches == {}, seed
         assert model is None or history_verdict(playing, model) == "yes", seed

@@ -54,7 +54,7 @@ def test_replicas_are_in_two_racks_at_least_and_nodes_are_nearly_even(placement)
     assert counts.std() / counts.mean() < 0.1
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_three_nodes_that_are_lost_at_once_take_blocks_with_them_less_often():
     """By running: the same six groups of three nodes crash, and the name node counts the blocks that nobody has."""
     groups = np.random.default_rng(4).permutation(TRIPLES)[:6]

@@ -41,6 +41,13 @@ CHANGES = [(60, "add_data_node", ""), (200, "retire", "data_node-1"), (320, "add
 
 
 @pytest.mark.quick_rows("ring-10-0.09090909090909091-0.03", "rendezvous-10-0.09090909090909091-0.03", "jump-10-0.09090909090909091-0.03")
+@pytest.mark.soak_except(
+    "modulo-3-0.75-0.03",
+    "range-4-0.125-0.005",
+    "ring-10-0.09090909090909091-0.03",
+    "rendezvous-10-0.09090909090909091-0.03",
+    "jump-10-0.09090909090909091-0.03",
+)
 @pytest.mark.parametrize(("placement", "nodes", "expected", "within"), [
     ("modulo", 3, 0.75, 0.03), ("modulo", 10, 0.9091, 0.02), ("ring", 3, 1 / 4, 0.06), ("ring", 10, 1 / 11, 0.03), ("rendezvous", 3, 1 / 4, 0.045),
     ("rendezvous", 10, 1 / 11, 0.03), ("jump", 10, 1 / 11, 0.03), ("range", 4, 1 / 8, 0.005)])

@@ -36,6 +36,7 @@ def story(heartbeats: str, seed: int, faults=FAULTS, **more) -> tuple:
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1")
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_what_is_seen_is_the_same(seed):
     single, reckoned = story("single", seed), story("aggregated", seed)
@@ -57,6 +58,7 @@ def test_a_quiet_cluster_sends_next_to_nothing():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("5")
 @pytest.mark.parametrize("seed", [5, 6])
 def test_it_is_the_same_with_a_standby(seed):
     """The standby hears heartbeats, too."""

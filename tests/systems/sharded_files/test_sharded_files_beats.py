@@ -142,7 +142,7 @@ def test_record_append():
     assert run.at(t, "chunkserver-4", "state") == "up" and run.at(t, "chunkserver-4", "blocks") == []
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_resize_modulo():
     run, t = moment("resize-modulo", 2)
     before, after = holders(run, 9 * S), holders(run, run.end_ns)

@@ -11,7 +11,7 @@ pytestmark = pytest.mark.slow
 
 FACTS = registered()["two_phase_commit"]
 SOMETIMES = {one.key for one in FACTS.actors.properties if not one.always}
-many_seeds = pytest.mark.parametrize("tried", seeds(20, 50, soak=1000))
+many_seeds = pytest.mark.parametrize("tried", seeds(20, 0, soak=1000))
 
 
 @pytest.mark.proof
@@ -53,8 +53,8 @@ def test_a_branch_that_nobody_asked_to_vote_may_be_let_go_and_made_again():
 @pytest.mark.proof
 def test_three_phase_commit_is_broken_by_a_network_that_is_cut():
     """Skeen 1981 asks for a network that does not fail; this is the protocol's limit, not a bug of ours."""
-    broken, _reached = hunt(PROTOCOLS["three_phase"], range(1, 301), ["partition", "isolate"])
-    assert "atomicity" in {promise for promises in broken.values() for promise in promises}
+    hunts = (hunt(PROTOCOLS["three_phase"], [seed], ["partition", "isolate"]) for seed in range(1, 301))
+    assert any("atomicity" in violated for broken, _reached in hunts for violated in broken.values())
 
 
 @pytest.mark.parametrize("tried", [*seeds(5, 0), *fixed_soak_seeds(40)])

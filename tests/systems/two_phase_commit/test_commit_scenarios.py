@@ -41,6 +41,7 @@ def test_the_four_points(point, committed, doubt_s):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("decision-logged-notes2", "some-told-notes3")
 @pytest.mark.parametrize(("point", "notes"), [
     ("before-prepare", ["no Prepare arrived"]), ("all-voted-yes", ["no record of"]),
     ("decision-logged", ["is recovered from the log"]), ("some-told", ["reports the outcome of"])])
@@ -81,7 +82,7 @@ def test_the_other_protocols_do_not_wait_for_the_coordinator():
     assert paxos["longest_doubt_ms"] == pytest.approx(700, abs=50)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_throughput_collapses():
     samples = [segment.tables["samples"] for segment in prepare(builtin()["commit-throughput-collapses"]).segments()]
     rows = [(at / 1e9, ok, waits) for one in samples for at, ok, waits in zip(one["t_ns"], one["ok"], one["waiting"], strict=True)]
@@ -91,7 +92,7 @@ def test_throughput_collapses():
     assert sum(ok for at, ok, _waits in rows if 12 < at <= 14) > 70
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_three_protocols():
     two, three, paxos = (told("commit-three-protocols", lane) for lane in range(3))
     assert [(round(one["messages"]), round(one["forced"])) for one in (two, three, paxos)] == [(12, 7), (18, 8), (24, 9)]
@@ -119,7 +120,7 @@ def test_deadlocks():
     assert (ordered["operations"]["fail"], ordered["operations"]["ok"]) == (0, 434)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_presumptions():
     found = [told("commit-presumptions", lane) for lane in range(3)]
     assert [one["messages"] for one in found] == pytest.approx([10.1, 10.1, 8.2], abs=0.05)

@@ -8,6 +8,7 @@ from tests.systems.replicated_log.groups.running import PROTOCOLS, built, config
 from tests.systems.replicated_log.recounting import assert_conserved
 
 
+@pytest.mark.soak_except("classic-long faults-seeds 1-1", "cooperative-short faults-seeds 1-1", "new-long faults-seeds 1-1")
 @pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(170, pieces=10)])
 @pytest.mark.parametrize("rough", ROUGH)
 @pytest.mark.parametrize("protocol", PROTOCOLS)

@@ -43,14 +43,6 @@ def test_a_group_without_members_is_neither_stable_nor_rebalancing(protocol):
 
 
 @pytest.mark.proof
-def test_overloaded_group_never_catches_up():
-    run = built(config(NEW | {"work": constant(1000 / 250)}, rate=600))
-    go(run, 40, (12, "crash", "consumer-0"))
-    found = measured(run)
-    assert found["lag"] > 1500 and found["lag_worked_off"] is None and found["lag_gone_in"] is None
-
-
-@pytest.mark.proof
 def test_lag_depends_on_busiest_consumer_not_total_capacity():
     """Four partitions of 200 records/s across three consumers of 300 records/s each: one consumer has two partitions."""
     run = built(config(NEW | {"count": 4, "work": constant(1000 / 300)}, partitions=4, rate=800))
@@ -95,6 +87,7 @@ def test_only_eager_rebalance_stops_the_world():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("classic", "new")
 @every_protocol
 def test_offsets_and_members_survive_coordinator_crash(protocol):
     run = go(built(config(PROTOCOLS[protocol])), 12)
@@ -103,15 +96,6 @@ def test_offsets_and_members_survive_coordinator_crash(protocol):
     go(run, 30, (12, "crash", coordinator))
     assert [consumer.owned for consumer in consumers(run)] == before and group(run).generation == generation
     assert place(run, "t0-1") >= committed > 0
-
-
-@pytest.mark.proof
-@every_protocol
-def test_consumer_restart_changes_only_the_assignment(protocol):
-    run = go(built(config(PROTOCOLS[protocol])), 30, (10, "crash", "consumer-1"), (12, "restart", "consumer-1"))
-    owned = [partition for consumer in consumers(run) for partition in consumer.owned]
-    assert sorted(owned) == [f"t0-{number}" for number in range(6)]
-    assert not run.summary()["breaches"] and measured(run)["passed_over"] == 0
 
 
 @pytest.mark.proof

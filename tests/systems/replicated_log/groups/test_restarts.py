@@ -37,6 +37,7 @@ def outage_s(run, *actions):
     return next(step / 20 - STOP_S for step in range(round(actions[-1][0] * 20) + 2, 400) if not measured(go(run, step / 20))["unassigned"])
 
 
+@pytest.mark.soak_except("classic", "new")
 @every_protocol
 def test_a_crash_costs_the_session_timeout_and_a_clean_leave_a_heartbeat(protocol):
     crash, leave = (outage_s(settled(PROTOCOLS[protocol]), (STOP_S, kind, "consumer-1")) for kind in ("crash", "shut_down"))
@@ -44,6 +45,7 @@ def test_a_crash_costs_the_session_timeout_and_a_clean_leave_a_heartbeat(protoco
     assert leave <= HEARTBEAT_S + SLACK_S
 
 
+@pytest.mark.soak_except("crash-True-classic", "shut_down-False-classic", "shut_down-False-new", "shut_down-False-none")
 @pytest.mark.parametrize("protocol", [*PROTOCOLS, "none"])
 @pytest.mark.parametrize(("kind", "repeats"), [("crash", True), ("shut_down", False)])
 def test_a_clean_shutdown_finishes_and_commits_the_polled_records(protocol, kind, repeats):
@@ -63,11 +65,8 @@ def test_a_shutdown_waits_30_s_for_an_unreachable_coordinator():
 @pytest.mark.soak_except(
     "classic-shut_down-consumer-0",
     "classic-shut_down-consumer-1",
-    "classic-shut_down-consumer-2",
-    "classic-crash-consumer-1",
-    "cooperative-shut_down-consumer-2",
-    "cooperative-crash-consumer-0",
     "new-shut_down-consumer-1",
+    "cooperative-crash-consumer-0",
 )
 @pytest.mark.parametrize("target", ["consumer-0", "consumer-1", "consumer-2"])  # one of them leads the classic group
 @pytest.mark.parametrize(
@@ -142,6 +141,7 @@ def test_only_static_members_outlast_the_rebalance_timeout(static, members):
     assert (after.generation, after.leader, sorted(after.members)) == (2, "c.1", members)
 
 
+@pytest.mark.soak_except("classic-True-seeds 1-1", "cooperative-False-seeds 1-1", "new-True-seeds 1-1")
 @pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(6)])
 @pytest.mark.parametrize("static", [False, True])
 @every_protocol
