@@ -86,10 +86,11 @@ def test_presets_that_were_not_measured_say_so():
 
 
 @pytest.mark.proof
-def test_every_case_was_measured_as_it_is_defined():
+@pytest.mark.parametrize("step", [pytest.param(6, id="some"), pytest.param(1, id="all", marks=pytest.mark.soak)])
+def test_every_case_was_measured_as_it_is_defined(step):
     measurements = store.load()
     assert measurements.keys() == {*SETUPS, store.ETCD, store.MOSQUITTO}
-    for name, setup in SETUPS.items():
+    for name, setup in list(SETUPS.items())[::step]:
         assert measurements[name]["fingerprint"] == setup.fingerprint(), name
         assert [run["sent"] for run in measurements[name]["runs"]] == [len(setup.requests())] * setup.runs, name
     assert {file.name for file in store.FOLDER.glob("*.xz")} == {f"{name}.log.xz" for name in LOGGED}

@@ -12,13 +12,13 @@ MEASUREMENTS = store.load()
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", ["a3-nginx-rr", "a5-haproxy-tcpcheck", "a6-haproxy-maxconn-rr", "a9-nginx-one-server"])
+@pytest.mark.parametrize("name", ["a5-haproxy-tcpcheck", "a6-haproxy-maxconn-rr", "a9-nginx-one-server"])
 def test_one_seed_matches_the_real_proxy(name):
     assert compare.replay(SETUPS[name], MEASUREMENTS, seeds=1).matches
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("a5-nginx", "caddy-weights", "traefik-crash-backoff", "h-haproxy-observe")
+@pytest.mark.soak_except("a5-nginx", "traefik-crash-backoff")
 @pytest.mark.parametrize(
     "name",
     [
@@ -42,6 +42,12 @@ def test_the_published_row_is_current(name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except(
+    "a3-nginx-rr-strategy.name=round_robin",
+    "a4-haproxy-redispatch-retries.target=same",
+    "caddy-weights-strategy.name=smooth_weighted_round_robin",
+    "f-traefik-checks-health.queued=false",
+)
 @pytest.mark.parametrize(
     ("name", "wrong_option"),
     [
@@ -65,6 +71,7 @@ def test_a_planted_wrong_option_is_a_miss(name, wrong_option):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("n7-nginx-ip-hash", "n7-nginx-consistent-skewed", "n7-haproxy-uri-skewed", "n7-haproxy-consistent-skewed")
 @pytest.mark.parametrize("name", [name for name in SETUPS if name.startswith("n7-")])
 def test_hashing_gives_each_server_exactly_its_real_share(name):
     """At these loads, latency alone would not tell hashing from a random choice."""

@@ -48,9 +48,9 @@ def test_the_answer_is_safe_and_published(name, load):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", [name for name in APPLICATIONS if name != "wagtail"])
+@pytest.mark.parametrize("name", ["datasette", "verdaccio"])
 def test_the_published_range_from_light_traces_is_current_and_safe(name):
-    """One of an application's four predictions. The soak has the others."""
+    """One of the four predictions for each held-out application. The soak has all predictions for all applications."""
     application = APPLICATIONS[name]
     plain = predict(application, "light")
     assert plain.contains(find_highest_load(store.load_rounds(name), application.slo_ms)) and not plain.confident, plain

@@ -45,7 +45,7 @@ def test_the_published_section_is_current():
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("02-login-limit", "08-tcp-checks", "09-export-timeout", "18-api-versions")
+@pytest.mark.soak_except("02-login-limit", "18-api-versions")
 @pytest.mark.parametrize("name", EDITS)
 def test_the_verdict_is_no_worse_than_the_published_one(name):
     is_harmful = name in list_measured_harmful()

@@ -33,7 +33,7 @@ def test_the_published_count_is_that_of_the_rows() -> None:
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except(*(BY_NAME.keys() - {"dingyu"}))  # it takes longer than all others together
+@pytest.mark.soak_except("alb-controller-1064", "groundlight-374", "van-riel", "langsmith-394", "semaphore-623")
 @pytest.mark.parametrize("name", BY_NAME)
 def test_the_published_outcome_is_current(name: str) -> None:
     incident = BY_NAME[name]
@@ -53,7 +53,7 @@ def test_the_published_counts_of_the_second_sample_are_those_of_its_rows() -> No
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("akb-295", "commonly-654", "gotenberg-103", "quay-6871")
+@pytest.mark.soak_except("quay-6871", "gotenberg-103")
 @pytest.mark.parametrize("incident", SECOND, ids=lambda incident: incident.name)
 def test_the_published_outcomes_of_the_second_sample_are_current(incident: Incident) -> None:
     if "no verdict" in find_cells(incident)[0]:
@@ -65,6 +65,7 @@ def test_the_published_outcomes_of_the_second_sample_are_current(incident: Incid
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("deis-1254-added2")
 @pytest.mark.parametrize(
     ("name", "added"),
     [
@@ -78,7 +79,7 @@ def test_a_short_sleep_is_a_remedy_within_its_published_bound(name: str, added: 
     assert run_both(BY_NAME[name], FOLDER / name, added) == (False, True)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_longer_sleep_behind_the_alb_is_a_remedy_given_a_readiness_probe(tmp_path: Path) -> None:
     incident = BY_NAME["alb-controller-1064"]
     for manifest in (FOLDER / incident.name).iterdir():

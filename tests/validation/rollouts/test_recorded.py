@@ -48,7 +48,7 @@ def test_a_planted_bug_that_calls_a_dropping_rollout_safe_is_caught():
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("rollout-service-advice", "rollout-service-killed", "rollout-traefik-just-enough", "rollout-traefik-no-prestop")
+@pytest.mark.soak_except("rollout-service-advice", "rollout-traefik-no-prestop")
 @pytest.mark.parametrize("name", CASES)
 def test_no_rollout_that_is_called_safe_drops_a_request_and_the_published_row_is_current(name):
     result = report.evaluate(CASES[name])

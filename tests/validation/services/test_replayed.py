@@ -1,6 +1,6 @@
 """Replays the stored measurements of real services: the page reports them, and the predictions do not get worse.
 
-The proofs predict two cases and the highest load of each system, and the soak predicts all cases.
+The proofs predict a steady case and the highest load of each system, and one retry storm. The soak predicts all cases.
 """
 
 import lzma
@@ -96,12 +96,15 @@ def test_the_traces_say_nothing_about_the_machine(name):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", NAMES)
-def test_the_published_rows_of_a_steady_case_and_a_retry_storm_are_current(name):
+@pytest.mark.parametrize(
+    ("name", "case_name"),
+    [*((name, STEADY_CASES.get(name, SYSTEMS[name].bottleneck.confirmed_by)) for name in NAMES), ("gallery", "retry-3")],
+)
+def test_the_published_row_is_current(name, case_name):
     system = SYSTEMS[name]
-    for case in map(system.case, (STEADY_CASES.get(name, system.bottleneck.confirmed_by), "retry-3")):
-        comparison = Comparison(measured(system, case), prediction.predict(import_traces(name), system, case))
-        assert report.format_case(comparison) in case_rows(name), ADVICE
+    case = system.case(case_name)
+    comparison = Comparison(measured(system, case), prediction.predict(import_traces(name), system, case))
+    assert report.format_case(comparison) in case_rows(name), ADVICE
 
 
 @pytest.mark.proof
