@@ -124,7 +124,7 @@ def distinct_forms(system: str) -> Iterator[tuple[str, dict, list]]:
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("architecture", "edge", "map_reduce", "paxos", "raft", "sharded_files", "two_phase_commit")
+@pytest.mark.soak_except("edge", "map_reduce", "paxos", "raft", "sharded_files", "two_phase_commit")
 @pytest.mark.parametrize("system", registered())
 def test_hidden_options_leave_the_digest_unchanged(system, monkeypatch):
     header = play.header

@@ -132,7 +132,7 @@ def test_every_system_has_a_setup():
 
 
 @pytest.mark.proof
-@pytest.mark.quick_rows("paxos")
+@pytest.mark.soak_except("architecture", "load_balancer", "multi_paxos", "paxos", "raft")
 @pytest.mark.parametrize("system", SETUPS)
 def test_an_option_changes_the_run_or_gets_a_warning(system):
     unreached = " ".join((UNREACHED["all"] | UNREACHED.get(system, {})).values())

@@ -23,6 +23,20 @@ from tests.builtin import systems
 
 pytestmark = pytest.mark.slow
 
+COSTLY = (
+    "architecture-pays-twice",
+    "login-under-attack",
+    "survive-two-crashes",
+    "store-quorums",
+    "raft-never-committed",
+    "raft-bug",
+    "files-new-node",
+    "remote-call-timeout",
+    "store-weakest-isolation",
+    "store-safe-failover",
+    "log-promise-of-one",
+)
+"""The challenges that are graded in the soak. The system of each has a cheaper one."""
 S = 10**9
 RAFT = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 6, "config": {"faulty": "reads_without_asking"}}
 TRAFFIC = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 6, "config": {"servers": [{"count": 4}]}}
@@ -155,7 +169,7 @@ def test_a_built_in_challenge_is_complete_in_both_languages(key):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("key", challenges())
+@pytest.mark.parametrize("key", [pytest.param(key, marks=pytest.mark.soak) if key in COSTLY else key for key in challenges()])
 def test_builtin_challenge_passes_with_its_solution_and_not_untouched(key):
     challenge = challenges()[key]
     assert grade_attempt(challenge, challenge.solution).met
@@ -164,7 +178,7 @@ def test_builtin_challenge_passes_with_its_solution_and_not_untouched(key):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("commit-bug", "log-slow-handler", "raft-two-leaders", "slow-server", "store-keep-a-doctor", "zone-loss")
+@pytest.mark.soak_except("slow-server", "store-keep-a-doctor", "commit-bug")
 @pytest.mark.parametrize("key", challenges())
 def test_the_near_misses_of_a_built_in_challenge_fail(key):
     challenge = challenges()[key]

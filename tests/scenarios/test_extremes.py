@@ -38,7 +38,7 @@ def test_every_bound_of_the_schema_is_listed(system):
 
 
 @pytest.mark.quick_rows("multi_paxos", "paxos", "raft")
-@pytest.mark.soak_except("multi_paxos", "paxos", "raft", "map_reduce", "sharded_files")
+@pytest.mark.soak_except("multi_paxos", "paxos", "raft")
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_documents_are_valid_and_cover_every_option(system):
     documents = defaultdict(list)  # two lists of the same length share a label
@@ -52,6 +52,18 @@ def test_documents_are_valid_and_cover_every_option(system):
 
 
 @pytest.mark.proof_rows("architecture", "load_balancer", "map_reduce", "replicated_store")
+@pytest.mark.soak_except(
+    "map_reduce",
+    "replicated_store",
+    "edge",
+    "federated_learning",
+    "multi_paxos",
+    "paxos",
+    "raft",
+    "replicated_log",
+    "sharded_files",
+    "two_phase_commit",
+)
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_random_documents_are_valid_and_deterministic(system):
     documents = [drawn(system, seed) for seed in range(4)]

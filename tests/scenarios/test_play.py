@@ -58,6 +58,7 @@ def test_the_digest_does_not_depend_on_what_is_watched(first):
 
 
 @pytest.mark.quick_rows("edge", "map_reduce", "paxos", "two_phase_commit")
+@pytest.mark.soak_except("architecture", "load_balancer", "raft", "replicated_log", "edge", "map_reduce", "paxos", "two_phase_commit")
 @pytest.mark.parametrize("system", systems())
 def test_a_run_that_keeps_nothing_has_the_same_numbers(system):
     document = next(document for document in builtin().values() if document.system == system)

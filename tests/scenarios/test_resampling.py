@@ -257,7 +257,7 @@ def sized(made: Recording, plan: dict, limit_ms: float, first: int) -> int:
     raise AssertionError("no number is enough")
 
 
-@pytest.mark.parametrize("tried", [*proof_seeds(1), *fixed_soak_seeds(12)])
+@pytest.mark.parametrize("tried", fixed_soak_seeds(12))
 def test_sizing_meets_slo_with_autocorrelated_varying_load(tried):
     """Size from one day for p99 within the limit at 95 % confidence, then check on 20 other days."""
     fresh, missed = [wandering(seed) for seed in range(2000, 2020)], []

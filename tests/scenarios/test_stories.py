@@ -13,6 +13,7 @@ from tests.scenarios.test_library import SHORT
 
 pytestmark = pytest.mark.slow
 
+COSTLY = ("edge-ten-thousand", "hdfs-thousand-nodes", "commit-throughput-collapses", "log-group-coordinator")
 CHINESE = re.compile("[\u4e00-\u9fff]")
 COSTLY_SYSTEMS = ("architecture", "edge", "federated_learning", "replicated_log", "two_phase_commit")
 FIRST_OF_CHEAP_SYSTEMS = {builtin()[key].system: key for key in reversed(SHORT) if builtin()[key].system not in COSTLY_SYSTEMS}
@@ -43,8 +44,7 @@ def test_story_exists_in_both_languages(key):
         assert numbers[0] == numbers[1], "both languages tell the same numbers"
 
 
-@pytest.mark.proof_rows("log-group-coordinator", "hdfs-thousand-nodes", "commit-throughput-collapses")
-@pytest.mark.parametrize("key", [pytest.param(key, marks=pytest.mark.soak) if key == "edge-ten-thousand" else key for key in builtin()])
+@pytest.mark.parametrize("key", [pytest.param(key, marks=pytest.mark.soak) if key in COSTLY else key for key in builtin()])
 def test_last_beat_action_is_accepted_at_its_time(key):
     last = story(key)[-1]
     if "action" not in last["turn"]:

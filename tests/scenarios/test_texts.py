@@ -86,7 +86,7 @@ def test_calm():
     assert (found["Random"].p99_ms(), found["Power of two choices"].p99_ms()) == (about(1300), about(730))
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_overload():
     for run in lanes("overload").values():
         assert run.summary["stable"] is False and run.summary["latency_ms"]["p99"] is None
@@ -190,7 +190,7 @@ def test_large_cluster():
         assert found[title].summary["latency_ms"]["max"] > 15_000
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_an_autoscaler_that_sees_a_hundred_per_cent_at_most_orders_too_few():
     """autoscaler"""
     late, soon, always = lanes("autoscaler").values()
@@ -282,7 +282,7 @@ def test_layer_4_and_layer_7():
     assert max(server["max_queue"] for server in one_core.summary["servers"]) <= 3, "the queue is not at the servers"
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_a_cache_in_front():
     recent, first, none = lanes("a-cache-in-front").values()
     assert 0.5 < first.summary["cache_hit_ratio"] < recent.summary["cache_hit_ratio"] < 1.1 * first.summary["cache_hit_ratio"]
@@ -291,7 +291,7 @@ def test_a_cache_in_front():
     assert cold > 3 * calm and warm < 1.5 * calm, (calm, cold, warm)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_processor_sharing():
     sharing, queueing = lanes("processor-sharing").values()
     for name in ("p50", "mean"):

@@ -48,7 +48,7 @@ def shorten(key):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("outlier-ejection", "keep-alive-race", "architecture-shop-checkout", "architecture-slow-headers")
+@pytest.mark.soak_except("keep-alive-race", "architecture-slow-headers")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_a_built_in_scenario_has_one_summary_and_its_recorded_digest(monkeypatch, key):
     summary = assert_equal_results(monkeypatch, (Backend.NUMBA, Backend.PYTHON), lambda backend: summarize(builtin()[key], backend))
@@ -67,7 +67,7 @@ def test_short_runs_and_replications_are_equal(monkeypatch, other):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("peak_ewma-50", "least_request", "join_idle_queue", "maglev-251", "prequal", "haproxy_leastconn")
+@pytest.mark.soak_except("peak_ewma-50", "maglev-251")
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
 def test_numba_agrees_for_each_strategy_with_random_options_and_faults(monkeypatch, strategy):
     def run_balancer(seed):

@@ -70,19 +70,7 @@ def fill_in(expression, first, second):
     return re.sub(r"\b[ABF]\b", lambda match: words[match[0]], expression)
 
 
-@pytest.mark.soak_except(
-    "A + B",
-    "A // B",
-    "A % B",
-    "A < B",
-    "A and B",
-    "min(A, B)",
-    "A >> 3",
-    "A ** 3",
-    "A * 0x9E3779B97F4A7C15",
-    "-A",
-    "int(F)",
-)
+@pytest.mark.soak_except("A // B", "min(A, B)", "A >> 3", "A * 0x9E3779B97F4A7C15", "-A")
 @pytest.mark.parametrize("expression", EXPRESSIONS)
 def test_an_accepted_expression_has_the_value_that_numba_computes(tmp_path, expression):
     texts = dict.fromkeys(fill_in(expression, *operands) for operands in product(OPERANDS.values(), repeat=2))
