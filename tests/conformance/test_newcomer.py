@@ -68,7 +68,7 @@ def assign_reserved(name: str) -> str:
     return f"self.{name} = self.{name}" if name in ("id", "options") else f"self.{name} = 0"  # the system reads those two
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 @pytest.mark.parametrize("checks", [{}, UNCHECKED], ids=["checked", "unchecked"])
 def test_every_reserved_name_is_found_at_its_line(own, checks):
     for name in (name for name in RESERVED if not checks or name not in SETTINGS):
@@ -142,6 +142,7 @@ def test_the_line_of_a_json_field(field, line):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("True")
 @pytest.mark.parametrize("has_file", [False, True])
 def test_the_systems_name_is_a_key_in_both_spellings(own, has_file):
     own.save("lease_lock.py", CORRECT)

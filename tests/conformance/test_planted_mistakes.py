@@ -220,6 +220,7 @@ def test_harmless_code_has_no_finding(own, name):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("sending loop", "invariant", "zero delay")
 @pytest.mark.parametrize(
     ("words", "changes"),
     [

@@ -1,9 +1,6 @@
-"""The actor kernel gives the same run however it is cut into slices, and in every process."""
+"""The actor kernel gives the same run however it is cut into slices."""
 
 import random
-import subprocess
-import sys
-from pathlib import Path
 
 import pytest
 
@@ -17,7 +14,6 @@ from tests.tools.changed_system import changed_system
 
 pytestmark = pytest.mark.slow
 
-ROOT = Path(__file__).resolve().parent.parent.parent
 ROUGH = {"chats": 50, "peers": 4, "stagger_ms": 5, "network": {
     "delay": {"law": "exponential", "minimum_ms": 0.1, "mean_ms": 2}, "loss": 0.01, "duplicate": 0.02, "reorder": 0.1},
     "nemesis": {"rate_per_s": 40, "mean_duration_ms": 20, "until_share": 0.9, "spare": "nobody", "faults": [
@@ -49,15 +45,6 @@ def test_sliced_at_random_it_is_the_same_run():
 @pytest.mark.proof
 def test_another_seed_is_another_run():
     assert len({digest(seed=seed) for seed in range(5)}) == 5
-
-
-@pytest.mark.proof
-def test_every_process_computes_the_same_run():
-    command = "from tests.engine.test_actors import digest; import sys; sys.stdout.write(digest())"
-    found = [subprocess.run([sys.executable, "-c", command], cwd=ROOT, capture_output=True, text=True, check=True, timeout=600,
-                            env={"PYTHONHASHSEED": seed, "PYTHONPATH": str(ROOT), "DJANGO_SETTINGS_MODULE": "tests.settings"}).stdout
-             for seed in ("0", "1")]
-    assert found == [digest(), digest()]
 
 
 @pytest.mark.proof

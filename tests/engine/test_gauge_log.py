@@ -91,6 +91,7 @@ def test_window_over_budget_is_flagged_and_keeps_samples(monkeypatch):
 
 
 @pytest.mark.quick_rows("paxos-duel", "raft-figure-8", "mapreduce-lost-output")
+@pytest.mark.soak_except("record-append", "log-last-replica", "paxos-duel", "raft-figure-8", "mapreduce-lost-output")
 @pytest.mark.parametrize(
     "key",
     [

@@ -69,6 +69,7 @@ def test_the_same_seed_breaks_the_same_things_and_another_does_not():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0")
 @pytest.mark.parametrize("seed", range(4))
 def test_its_actions_scheduled_give_the_same_run_without_it(seed):
     cut = Plan(10 * S, 10 * S, 10 * S)
@@ -134,6 +135,7 @@ def test_a_node_that_somebody_else_restarted_or_removed_is_left_alone():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("1")
 @pytest.mark.parametrize("seed", range(2))
 def test_a_node_that_crashes_at_a_point_is_restarted_however_late_it_comes_there(seed):
     """Also where it was down or paused when the crash at the point was to be mended."""

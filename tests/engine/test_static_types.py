@@ -69,7 +69,7 @@ def test_released_keywords_are_aliases_of_current_ones():
     assert (system.reporting.error_metrics, system.actors.twins) == (("c",), {"d": "e"})
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_mypy_accepts_a_correct_system_and_reports_each_misspelling(tmp_path):
     (tmp_path / "correct.py").write_text(SYSTEM, encoding="utf-8")
     for number, (right, wrong) in enumerate(MISSPELT.items()):

@@ -9,7 +9,7 @@ from tests.judges.queues import bursty, changing, farm, single
 
 pytestmark = pytest.mark.slow
 
-in_part = pytest.mark.parametrize("part", [pytest.param(10, id="a tenth"), pytest.param(1, id="all", marks=pytest.mark.proof)])
+in_part = pytest.mark.parametrize("part", [pytest.param(10, id="a tenth"), pytest.param(1, id="all", marks=pytest.mark.soak)])
 """Of the runs that a test tells."""
 in_part_unmarked = pytest.mark.parametrize("part", [10, 1], ids=["a tenth", "all"])
 
@@ -29,7 +29,7 @@ def test_a_queue_at_95_percent_of_its_capacity_is_not_called_unstable(span, runs
     assert share * runs // part <= 1
 
 
-@in_part_unmarked
+@in_part
 @pytest.mark.parametrize("law", ["deterministic", "erlang", "hyperexponential", "pareto"])
 @pytest.mark.parametrize("rho", [0.5, 0.8, 0.95])
 def test_no_service_law_raises_a_false_alarm(law, rho, part):
@@ -37,12 +37,11 @@ def test_no_service_law_raises_a_false_alarm(law, rho, part):
     assert share <= 0.007
 
 
-@in_part_unmarked
 @pytest.mark.parametrize(("rho", "span", "at_least"), [
     (1.05, 6_000, 0.75), (1.05, 12_000, 0.95), (1.05, 20_000, 1.0), (1.1, 6_000, 1.0), (1.3, 2_000, 1.0), (2.0, 300, 1.0),
 ])
-def test_a_queue_beyond_its_capacity_is_called_unstable(rho, span, at_least, part):
-    share, codes = share_unstable(lambda seed: single(seed, rho, span), 120 // part)
+def test_a_queue_beyond_its_capacity_is_called_unstable(rho, span, at_least):
+    share, codes = share_unstable(lambda seed: single(seed, rho, span), 120)
     assert share >= at_least
     assert codes <= {"served", "overload"}
 

@@ -214,15 +214,18 @@ ROWS = [
 
 
 CHEAP = ("ConstantDelay", "ConstantWork", "Node.below", "Node.uniform", "times within a tick", "uniforms")
+WORKLOAD = ("Poisson", "Bursty", "Closed", "Exponential", "Erlang", "Hyperexponential", "BoundedPareto", "MixedDelay", "ZipfKeys")
 
 
 def list_sample_sizes(row):
-    """The largest sample is drawn in the soak, unless the sampler is cheap."""
+    """The largest sample is drawn in the soak, unless the sampler is cheap. The proofs have a medium one for the workload's laws."""
     few = pytest.param(row, 6000, id=f"{row.name}-few")
     if row.name.partition("(")[0] in CHEAP:
         return [few, pytest.param(row, 400_000, id=f"{row.name}-many")]
-    more = pytest.param(row, 80_000, id=f"{row.name}-more", marks=pytest.mark.proof)
-    return [few, more, pytest.param(row, 400_000, id=f"{row.name}-many", marks=pytest.mark.soak)]
+    many = pytest.param(row, 400_000, id=f"{row.name}-many", marks=pytest.mark.soak)
+    if row.name.partition("(")[0] in WORKLOAD:
+        return [few, pytest.param(row, 80_000, id=f"{row.name}-more", marks=pytest.mark.proof), many]
+    return [few, many]
 
 
 @pytest.mark.parametrize(("row", "count"), [case for row in ROWS for case in list_sample_sizes(row)])

@@ -153,7 +153,7 @@ def test_ten_thousand_operations_of_ten_clients_take_no_more_steps_than_operatio
     assert sum(one.steps for one in found[:7]) <= 10_000
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_one_stale_read_in_ten_thousand_operations_is_found_and_explained():
     made = list(history(1, count=10_000, clients=10, lost=0, cas=0).operations)
     place = next(n for n, one in enumerate(made) if one.f == "read" and n > 9000)

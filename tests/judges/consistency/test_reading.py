@@ -11,6 +11,7 @@ from simulator.judges.consistency.reading import read
 from simulator.judges.telling import jepsen
 from tests.judges.consistency.stores import Stale, history, replicated
 from tests.judges.json_lines import json_lines
+from tests.proof import single_seeds
 
 pytestmark = pytest.mark.slow
 
@@ -59,7 +60,7 @@ def rows_of(made):
     return [one.row() | {"client": one.client.rstrip("+"), "outcome": one.outcome if one.completed_ns else None} for one in made.operations]
 
 
-@pytest.mark.parametrize("seed", range(30))
+@pytest.mark.parametrize("seed", single_seeds(9, soak=30))
 def test_a_round_trip_through_jepsens_formats_changes_no_verdict(seed):
     made = replicated(seed, causal=False, sticky=False) if seed % 3 == 0 else history(seed, store=Stale if seed % 3 == 1 else history.__defaults__[3], keys=("x", "y"))
     rows = [one | ({"f": "cas", "outcome": "fail"} if one["f"] == "casfail" else {}) for one in rows_of(made)]

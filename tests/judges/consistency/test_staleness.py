@@ -37,7 +37,7 @@ def monte_carlo(quorums, t):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("quorums0", "quorums1", "quorums4")
+@pytest.mark.soak_except("quorums1")
 @pytest.mark.parametrize("quorums", [
     Quorums(3, 1, 1, SSD, SSD, SSD, SSD), Quorums(5, 2, 2, SLOW, EVEN, QUICK, EVEN), *(pytest.param(one, marks=pytest.mark.proof) for one in (
         Quorums(3, 1, 1, DISK, SSD, SSD, SSD), Quorums(3, 1, 1, SLOW, QUICK, QUICK, QUICK), Quorums(3, 2, 1, SLOW, QUICK, QUICK, QUICK),

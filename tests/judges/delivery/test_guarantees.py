@@ -19,7 +19,7 @@ BROKEN = {
     logs.Overtakes: ("in_order", {"nonmonotonic-send"}),
     logs.KeepsRefused: ("one_log", {"aborted-read"}),
 }
-tried = pytest.mark.parametrize("tried", [*seeds(40, 200, first=0), *fixed_soak_seeds(1000, first=0)])
+tried = pytest.mark.parametrize("tried", [*seeds(40, 0, first=0), *fixed_soak_seeds(1000, first=0)])
 
 
 def verdicts(history):

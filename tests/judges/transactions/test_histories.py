@@ -12,6 +12,7 @@ from simulator.judges.telling import jepsen
 from simulator.judges.transactions.judging import judge
 from tests.judges.json_lines import json_lines
 from tests.judges.transactions import stores
+from tests.proof import single_seeds
 
 
 def judged(*lines, initial=None):
@@ -132,7 +133,7 @@ ODD = [None, True, -1, 2.5, "r", "x", "", [], {}, [None], ["r"], ["append", "x",
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(300))
+@pytest.mark.parametrize("seed", single_seeds(100, soak=300))
 def test_corrupt_history_is_checked_or_raises_with_line_number(seed):
     chance = Random(seed)
     entries = json.loads(json.dumps(stores.entries(seed, chance.choice([stores.Store, stores.Dirty]), seed % 2 == 0, transactions=5)))

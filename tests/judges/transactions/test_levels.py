@@ -83,8 +83,8 @@ def test_knossos_multi_register_is_strict_serializable():
     assert levels(judge(History(found.operations, initial=0)))["strict-serializable"] == "yes"
 
 
+@pytest.mark.soak
 @known
-@pytest.mark.proof
 def test_huge_strongly_connected_component_is_checked():
     text = gzip.decompress((KNOWN / "elle" / "huge-scc.edn.gz").read_bytes()).decode()
     assert levels(judge(read(text)[0].history))["strict-serializable"] == "no"
