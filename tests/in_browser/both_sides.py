@@ -24,8 +24,9 @@ from tests.web.stress import take_step
 SCENARIO, CHALLENGE = "raft-first-election", "paxos-duel"
 """The built-in ones that the server has too."""
 
-RAFT = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 4, "config": {"servers": 2}}
-BALANCER = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 2, "config": {"servers": [{"count": 3}]}}
+RAFT = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 5.1, "config": {"servers": 2}}
+BALANCER = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 2.1, "config": {"servers": [{"count": 3}]}}
+"""Both last just longer than a round duration, which has twice as many segments."""
 CRASH = {"at_ns": 2 * 10**9, "kind": "crash", "target": "server-0"}
 LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("round_robin", "random")]
 

@@ -7,7 +7,8 @@ from tests.in_browser.server import after_actions
 
 CRASH = {"at_ns": 1_000_000_000, "kind": "crash", "target": "server-0"}
 JOURNALS = {"raft": [CRASH], "load_balancer": [CRASH], "architecture": []}
-DURATIONS_S = {"raft": 2, "load_balancer": 2, "architecture": 0.5}
+DURATIONS_S = {"raft": 2.1, "load_balancer": 2.1, "architecture": 0.51}
+"""Just above round durations, which have twice as many segments."""
 
 
 def list_paths(run_id):

@@ -31,8 +31,7 @@ def edited(run_id, **fields):
 
 
 @pytest.mark.slow
-@pytest.mark.quick_rows("commit-bug", "paxos-duel")
-@pytest.mark.soak_except("commit-bug", "paxos-duel", "store-keep-a-doctor", "zone-loss")
+@pytest.mark.soak_except("commit-bug", "paxos-duel")
 @pytest.mark.parametrize("key", FILES)
 def test_the_solution_passes_and_the_untouched_run_does_not_as_on_a_server(server, key):
     offer(key)
@@ -46,6 +45,7 @@ def test_the_solution_passes_and_the_untouched_run_does_not_as_on_a_server(serve
 
 @pytest.mark.slow
 @pytest.mark.quick_rows("commit-bug")
+@pytest.mark.soak_except("commit-bug", "architecture-pays-twice")
 @pytest.mark.parametrize("key", WITH_BUG)
 def test_nothing_names_a_hidden_bug(key):
     worker, challenge = Worker(), builtin_challenge(key)

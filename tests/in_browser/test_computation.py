@@ -38,15 +38,23 @@ def test_every_lane_gets_its_first_segment_before_any_gets_its_second():
     assert [head["number"] for head, _payload in worker.replies] == [30, 30, 31, 31]
 
 
-@pytest.mark.parametrize(("need", "early"), [(5, []), (40, [40, 41, 42, 43]), (59, [59]), (60, [])])
-def test_the_segments_at_the_cursor_come_early_with_the_same_bytes(need, early):
+def test_the_segments_at_the_cursor_come_early_with_the_same_bytes():
     worker, run = started("architecture-cold-starts")
-    worker.send(do="watch", run=run, have=-1, need=need)
+    worker.send(do="watch", run=run, have=-1, need=40)
     while worker.connection.step():
         pass
     segments = [(head["number"], payload) for head, payload in worker.replies[:-1]]
-    assert [number for number, _payload in segments] == [0, *early, *range(1, 60)]
+    assert [number for number, _payload in segments] == [0, 40, 41, 42, 43, *range(1, 60)]
     assert len(set(segments)) == 60
+
+
+@pytest.mark.parametrize(("need", "first"), [(5, [0, 1, 2]), (59, [0, 59, 1]), (60, [0, 1, 2])])
+def test_only_segments_that_exist_and_are_far_ahead_come_early(need, first):
+    worker, run = started("architecture-cold-starts")
+    worker.send(do="watch", run=run, have=-1, need=need)
+    while len(worker.replies) < len(first):
+        assert worker.connection.step()
+    assert [head["number"] for head, _payload in worker.replies] == first
 
 
 @pytest.mark.parametrize("most", [1, 1000])

@@ -1,4 +1,4 @@
-"""The worker writes the same export files as a server."""
+"""The worker's export files. test_shared_routes.py compares each with a server's, and test_pyodide_routes.py with Pyodide's."""
 
 import json
 
@@ -6,25 +6,11 @@ import pytest
 
 from simulator.browser_engine import export_routes
 from simulator.exports import tables
-from tests.in_browser.exports import JOURNALS, file_of, list_paths, run_on
+from tests.in_browser.exports import file_of, run_on
 from tests.in_browser.native import Worker
-from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
+from tests.in_browser.server import server_fixture  # noqa: F401
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.mark.quick_rows("raft")
-@pytest.mark.soak_except("raft", "load_balancer")
-@pytest.mark.parametrize("system", JOURNALS)
-def test_every_file_has_the_bytes_that_a_server_sends(server, system, monkeypatch):
-    worker = Worker()
-    stored, linked = run_on(server, system), run_on(worker, system)
-    for path in filter(lambda path: "." in path, list_paths("ID")):
-        with monkeypatch.context() as browser:
-            browser.setattr(tables, "HAS_ORJSON", False)
-            head, content = worker.request("GET", path.replace("ID", linked))
-        expected = server.fetch("GET", path.replace("ID", stored), status=head["status"])
-        assert head["status"] == 409 or content.split(b"\n") == expected.split(b"\n"), path
 
 
 def test_json_is_the_same_without_orjson(monkeypatch):

@@ -25,10 +25,10 @@ for message in json.load(sys.stdin):
 """
 
 
-@pytest.mark.quick_rows("commit-one-transaction")
+@pytest.mark.soak_except("commit-one-transaction")
 @pytest.mark.parametrize("key", ["commit-one-transaction", "resize-modulo"])
 def test_a_protocol_gives_the_same_replies_without_numpy_and_orjson(key):
-    """test_parity.py runs every protocol in a Pyodide that has neither."""
+    """test_parity.py runs the protocols in a Pyodide that has neither."""
     _names, messages, replies = zip(*visit_builtin(key).exchanges, strict=True)
     done = subprocess.run([sys.executable, "-c", REPLAY], input=json.dumps(messages), capture_output=True, text=True, cwd=ROOT, check=False)
     assert (done.returncode, done.stderr) == (0, "")

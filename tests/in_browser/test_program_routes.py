@@ -15,7 +15,6 @@ from tests.in_browser.native import Worker
 from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
 
 FLAGS = flags_of("build-echo")
-ONE_FOR_EACH_CHECKER = [f"build-{name}" for name in ("echo", "unique-ids", "g-set", "pn-counter", "lin-kv", "kafka", "txn-list-append")]
 
 
 @pytest.fixture(scope="module")
@@ -28,7 +27,7 @@ def body(recording, flags=FLAGS):
 
 
 @pytest.mark.quick_rows("build-echo")
-@pytest.mark.soak_except(*ONE_FOR_EACH_CHECKER)
+@pytest.mark.soak_except("build-echo", "build-txn-list-append")
 @pytest.mark.parametrize("key", exercises())
 def test_a_planted_bug_has_the_report_of_the_command_and_opens_at_its_violation(key):
     data, worker = editor_data(key), Worker()

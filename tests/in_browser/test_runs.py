@@ -31,6 +31,10 @@ def raft(worker):
     return worker.ask("POST", "runs/", {"scenario": RAFT})
 
 
+def short_raft(worker):
+    return worker.ask("POST", "runs/", {"document": {"format": "distviz-scenario/1", "system": "raft", "duration_s": 0.21}})
+
+
 def test_a_new_worker_computes_a_branch_from_its_id_alone(worker):
     parent = raft(worker)
     branch = branch_of(worker, parent)
@@ -42,7 +46,7 @@ def test_a_new_worker_computes_a_branch_from_its_id_alone(worker):
 
 
 def test_a_finished_run_sends_its_segments_again_and_stays_finished(worker):
-    run = raft(worker)
+    run = short_raft(worker)
     ended, segments = worker.watch(run["id"])
     assert worker.watch(run["id"]) == (ended, segments)
     assert worker.watch(run["id"], have=max(segments)) == (ended, {})
@@ -60,7 +64,7 @@ def test_an_unknown_target_is_rejected_at_once(worker):
 
 
 def test_a_cancelled_run_stops_and_can_be_started_again(worker):
-    run = raft(worker)
+    run = short_raft(worker)
     worker.send(do="watch", run=run["id"], have=-1)
     assert worker.connection.step()
     assert worker.ask("POST", f"runs/{run['id']}/cancel/")["state"] == "cancelled"
@@ -93,7 +97,7 @@ def test_a_run_that_exceeds_its_estimate_ends_at_the_budget_with_a_report(worker
 
 
 def test_a_step_that_lacks_numpy_can_be_repeated(worker, monkeypatch):
-    run = raft(worker)
+    run = short_raft(worker)
 
     def missing(*_arguments):
         monkeypatch.undo()

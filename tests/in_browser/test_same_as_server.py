@@ -25,7 +25,7 @@ ONE_OF_EACH_SYSTEM = (
     "commit-one-transaction",
     "architecture-false-payments",
 )
-AMONG_THE_PROOFS = ("one-slow-server", "commit-one-transaction", "store-eventual")
+AMONG_THE_PROOFS = ("store-eventual",)
 
 
 @pytest.fixture

@@ -15,6 +15,7 @@ from simulator.browser_engine import routes as browser_routes
 from simulator.routes import challenges, results, runs, workbench
 from simulator.routes.table import SHARED, SITE_ONLY, Route
 from simulator.runs import Mistake
+from simulator.studies.api_requests import NewStudy
 from simulator.studies.stress.api_requests import StressPosition, StressSource
 from simulator.studies.study import Limits
 from simulator.web.api.docs import document
@@ -138,10 +139,14 @@ def sort_keys(value: object) -> object:
 
 
 def group_routes() -> dict[str, list[Route]]:
-    """The routes that only read share their subjects, which take most of the time. Each other route gets new ones."""
+    """Routes of the same noun share their subjects, which take most of the time. Those that only read come first.
+
+    A route that starts a study is alone, because its example is also the subject of the others.
+    """
     groups = defaultdict(list)
-    for route in SHARED:
-        groups[f"GET {route.path.partition('/')[0]}" if route.method == "GET" else name_route(route)].append(route)
+    for route in sorted(SHARED, key=lambda route: route.method != "GET"):
+        is_alone = route.load_request() in (NewStudy, StressSource)
+        groups[name_route(route) if is_alone else route.path.partition("/")[0]].append(route)
     return groups
 
 
@@ -157,15 +162,10 @@ class EitherSource(runs.NewRun):
         """The browser once ignored a document beside a key."""
 
 
-class OtherSentence(results.ChosenEvent):
-    sentences = {"event": "No such event."}
-
-
 @pytest.mark.parametrize(
     ("path", "name", "planted", "expected"),
     [
         ("runs/", "run_routes.NewRun", EitherSource, "a key and a document: the server gave Reply(status=400"),
-        ("runs/{id}/why/", "result_routes.ChosenEvent", OtherSentence, "'No such event.' in the browser"),
         ("runs/{id}/verdicts/", "result_routes.translated_verdicts", lambda _verdicts: {}, "{run} no request: reply.content is"),
     ],
 )

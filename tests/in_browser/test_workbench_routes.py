@@ -12,7 +12,7 @@ DIAGRAM = {
     "format": "distviz-scenario/1",
     "system": "architecture",
     "title": "Shop",
-    "duration_s": 2,
+    "duration_s": 2.1,
     "config": {"parts": [{"kind": "clients", "name": "users", "asks": [{"part": "api"}]}, {"kind": "service", "name": "api"}]},
 }
 LAYOUT = {"title": "商店 <b>", "positions": {"api": [320, 48]}}
@@ -63,4 +63,4 @@ def test_the_stated_budget_is_the_one_that_refuses_a_run():
     run = worker.ask("POST", "runs/", {"document": DIAGRAM})["id"]
     share = worker.ask("GET", f"runs/{run}/budget/")["events"] / worker.ask("GET", f"stages/{run}/")["system"]["max_events"]
     for factor, status in ((0.99, 200), (1.01, 413)):
-        worker.ask("POST", "runs/", {"document": DIAGRAM | {"duration_s": round(2 * factor / share)}}, status)
+        worker.ask("POST", "runs/", {"document": DIAGRAM | {"duration_s": round(DIAGRAM["duration_s"] * factor / share)}}, status)
