@@ -8,15 +8,6 @@ from tests.in_browser.server import after_actions
 FILES = {file.stem: json.loads(file.read_bytes()) for file in sorted(FOLDER.glob("*.json"))}
 
 
-def choose_shortest():
-    """The keys of the shortest challenge with each kind of goal."""
-    shortest = {}
-    for key in sorted(FILES, key=lambda key: (FILES[key]["scenario"]["duration_s"], key)):
-        for goal in FILES[key]["goals"]:
-            shortest.setdefault(goal["kind"], key)
-    return sorted(set(shortest.values()))
-
-
 def attempted(side, key, attempt):
     run = side.ask("POST", f"challenges/{key}/runs/", {"options": attempt.options})
     return after_actions(side, run, attempt.model_dump()["journal"])

@@ -149,6 +149,8 @@ def _replace_engine(manifest_text: bytes) -> dict[str, bytes]:
     """The engine's files with the relay as their worker. Each other file holds only its name."""
     manifest, files = json.loads(manifest_text), {}
     for name, facts in manifest["files"].items():
-        files[name] = gzip.compress((RELAY if name == manifest["worker"] else name).encode())
+        content = (RELAY if name == manifest["worker"] else name).encode()
+        files[name] = gzip.compress(content)
+        facts.update(unpacked_size=len(content), unpacked_sha256=sha256(content).hexdigest())
         facts.update(size=len(files[name]), sha256=sha256(files[name]).hexdigest())
     return files | {MANIFEST: json.dumps(manifest).encode()}

@@ -160,7 +160,7 @@ def test_a_busy_worker_takes_messages_gets_missing_packages_and_reports_an_excep
         assert worker.installed == ["numpy"]
 
 
-@pytest.mark.soak_except("raft-raft-first-election", "architecture-architecture-lying-replica")
+@pytest.mark.soak_except("architecture-architecture-lying-replica")
 @pytest.mark.parametrize(
     ("system", "scenario"),
     [("raft", "raft-first-election"), ("load_balancer", "one-slow-server"), ("architecture", "architecture-lying-replica")],

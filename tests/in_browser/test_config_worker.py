@@ -144,9 +144,10 @@ def test_a_lack_of_memory_ends_the_session_with_a_reason(heard, monkeypatch):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("nginx", "envoy")
+@pytest.mark.soak_except("envoy")
 @pytest.mark.parametrize("product", EDITS)
 def test_an_edit_of_a_sample_has_the_result_of_the_command(worker, product, tmp_path):
+    """test_config_page.py gives Pyodide a file of NGINX with a log."""
     base, old, new = EDITS[product]
     log = EXAMPLE / "access.log.gz" if product == "nginx" else None
     text, edited = base.read_text(encoding="utf-8"), tmp_path / base.name

@@ -11,7 +11,6 @@ from tests.in_browser import firefox
 from tests.in_browser.example_links import link_with
 from tests.in_browser.exports import run_on
 from tests.in_browser.native import Worker
-from tests.in_browser.stage import act, linked_id
 
 pytestmark = pytest.mark.proof
 
@@ -61,9 +60,8 @@ def open_stage(page, url=RAFT):
     page.wait_for_function("() => performance.getEntriesByName('first picture').length > 0")
 
 
-def assert_native_branch(page):
-    act(page, "crash server-1")
-    run = linked_id(page)
+def assert_native_digest(page):
+    run = link_with(1)
     assert page.evaluate(DIGEST, run) == Worker().watch(run)[0]["digest"]
 
 
@@ -76,12 +74,19 @@ def assert_failure(page, sentence):
     expect(page.locator(".engine-notice").get_by_role("alert")).to_contain_text(sentence)
 
 
-def test_firefox_gives_the_native_digests_from_a_cold_start_and_from_a_snapshot(site):
+def test_firefox_branches_with_the_native_digest(site):
     with firefox.opened() as page:
-        page.add_init_script(RECORD_STARTS)
         open_stage(page, site + RAFT)
         run = firefox.act(page, "crash server-1")
         assert page.evaluate(DIGEST, run) == Worker().watch(run)[0]["digest"]
+
+
+@pytest.mark.soak
+def test_firefox_gives_the_native_digest_from_a_snapshot(site):
+    with firefox.opened() as page:
+        page.add_init_script(RECORD_STARTS)
+        open_stage(page, site + RAFT)
+        assert page.evaluate(START) == "ready"
         assert page.evaluate("window.restored") == [False]
         page.evaluate(SNAPSHOT_KEY)
 
@@ -104,7 +109,7 @@ def test_later_pages_use_the_cache_and_replace_what_is_old_or_damaged(reader, wa
 
     reader.requests.clear()
     open_stage(reader)
-    assert_native_branch(reader)
+    assert_native_digest(reader)
     assert (downloads(reader), reader.evaluate("restored")) == ([], [True])
 
     for url in (snapshot, f"../engine/{wasm.name}"):
@@ -138,18 +143,19 @@ def test_a_failed_download_is_explained_playback_goes_on_and_retry_works(reader,
     expect(reader.locator(".engine-notice").get_by_role("progressbar")).to_be_visible()
     reader.unroute(pattern)
     expect(reader.locator(".engine-notice")).to_be_empty()
-    assert_native_branch(reader)
+    assert_native_digest(reader)
 
 
+@pytest.mark.usefixtures("either_engine")
 def test_the_engine_starts_without_storage_and_hashing_from_a_host_that_decompresses(reader, wasm):
     reader.add_init_script("""
         Object.defineProperty(window, "caches", { get() { throw new DOMException("", "SecurityError"); } });
         delete Crypto.prototype.subtle;""")
     for file in (wasm, *wasm.parent.glob("worker.*"), *wasm.parent.glob("distviz-raft.*")):
-        reader.route(f"**/{file.name}", lambda route, _request, file=file: route.fulfill(body=decompress(file.read_bytes())))
+        content = decompress(reader.request.get(f"../engine/{file.name}").body())
+        reader.route(f"**/{file.name}", lambda route, _request, content=content: route.fulfill(body=content))
     open_stage(reader)
-    run = link_with(1)
-    assert reader.evaluate(DIGEST, run) == Worker().watch(run)[0]["digest"]
+    assert_native_digest(reader)
 
 
 def test_a_worker_that_cannot_run_is_explained(reader):

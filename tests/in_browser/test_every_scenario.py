@@ -1,4 +1,4 @@
-"""Every built-in scenario gives the native replies in Pyodide, also after actions. The proofs have one of each system: test_parity.py."""
+"""Every built-in scenario gives the native replies in Pyodide, also after actions. test_parity.py has one of each system."""
 
 import pytest
 

@@ -53,8 +53,10 @@ def test_every_system_has_a_small_scenario():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("commit-one-transaction")
 @pytest.mark.parametrize("key", SMALL)
 def test_a_small_scenario_and_its_branch_give_the_native_replies(request, key):
+    """The tests below have the systems that use NumPy, and test_wasm_kernels.py has the digest of each of these scenarios."""
     worker = request.getfixturevalue("numpy_worker" if builtin()[key].system in NUMPY_SYSTEMS else "plain_worker")
     assert mismatches(visit_builtin(key), worker) == []
 
@@ -62,7 +64,7 @@ def test_a_small_scenario_and_its_branch_give_the_native_replies(request, key):
 @pytest.mark.proof
 def test_predicted_staleness_differs_only_by_rounding(numpy_worker):
     talk = Conversation("replicated_store")
-    assert talk.run_scenario(lasting("store-pbs", 0.2))["summary"]["staleness"]["predicted"]
+    assert talk.run_scenario(lasting("store-pbs", 0.21))["summary"]["staleness"]["predicted"]
     assert mismatches(talk, numpy_worker) == []
 
 
@@ -70,32 +72,31 @@ def test_predicted_staleness_differs_only_by_rounding(numpy_worker):
 def test_the_exports_of_a_history_are_the_native_ones(plain_worker):
     """test_pyodide_routes.py has the exports of other systems."""
     talk = Conversation("replicated_store")
-    run = talk.finish("run", talk.request("create", "runs/", {"document": lasting("store-eventual", 2).document()})["id"])
+    run = talk.finish("run", talk.request("create", "runs/", {"document": lasting("store-eventual", 2.1).document()})["id"])
     for file in ("document.json", "series.csv", "messages.csv", "history.json", "history.edn", "shiviz.log", "chrome-trace.json"):
         talk.request(file, f"runs/{run['id']}/{file}")
     assert mismatches(talk, plain_worker) == []
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("maglev", "nginx_hash-consistent", "haproxy_hash-True")
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "strategy", [*({"name": name} for name in strategies()), *HASH_TABLES], ids=lambda strategy: "-".join(map(str, strategy.values()))
 )
 def test_every_strategy_gives_the_native_replies(numpy_worker, strategy):
-    """The proofs have three that build tables. test_wasm_kernels.py compares the traces of all."""
+    """Among the proofs, test_wasm_kernels.py compares their traces."""
     assert mismatches(visit(with_config(lasting("calm", 3), {"strategy": strategy})), numpy_worker) == []
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("duration_s", [2, 86_400])
+@pytest.mark.parametrize("duration_s", [2.1, 21_000])
 def test_the_size_of_times_makes_no_difference(numpy_worker, duration_s):
-    """NumPy stores times below 2.1 s as int32, unless it is told otherwise. In the long run, even latencies exceed that."""
+    """NumPy stores times below 2.147 s as int32, unless it is told otherwise. In the long run, even latencies exceed that."""
     load = {"arrivals": {"rate_per_s": 500 / duration_s}, "service": {"mean_ms": 20 * duration_s}}
     for document in (with_config(lasting("calm", duration_s), load), one_service(duration_s)):
         assert mismatches(visit(document, varied_actions(document, 0)), numpy_worker) == [], document.system
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_a_planted_overflow_is_found_although_the_digest_is_equal():
     """The planted sort key has the platform's default integer type, which is harmless with 64 bits."""
     source = inspect.getsource(segment_writer.latency_columns)

@@ -63,7 +63,7 @@ def in_subprocesses(folder, source, flags):
 
 
 @pytest.mark.quick_rows("build-echo-bugs")
-@pytest.mark.soak_except("build-echo-bugs", "build-txn-list-append-solutions", "build-pn-counter-bugs")
+@pytest.mark.soak_except("build-echo-bugs", "build-txn-list-append-solutions")
 @pytest.mark.parametrize("folder", ["solutions", "bugs"])
 @pytest.mark.parametrize("key", exercises())
 def test_a_program_of_the_kit_has_the_same_digest_and_report(key, folder, tmp_path):
@@ -75,10 +75,10 @@ def test_a_program_of_the_kit_has_the_same_digest_and_report(key, folder, tmp_pa
 
 
 @pytest.mark.proof
-def test_pyodide_records_every_workload_and_crashes_as_subprocesses_do(tmp_path):
-    tests = [
-        (KIT[f"bugs/{exercise.step.name}.py"], f"{flags_of(key)} --time-limit 1 --recovery-time 1") for key, exercise in exercises().items()
-    ]
+@pytest.mark.soak_except("one")
+@pytest.mark.parametrize("keys", [["build-lin-kv"], [*exercises()]], ids=["one", "all"])
+def test_pyodide_records_workloads_and_crashes_as_subprocesses_do(tmp_path, keys):
+    tests = [(KIT[f"bugs/{exercises()[key].step.name}.py"], f"{flags_of(key)} --time-limit 1 --recovery-time 1") for key in keys]
     with Worker(entry.__name__, numpy=False) as worker:  # the sandbox cannot load a package
         for source, flags in [(DURABLE, CRASHES), *tests]:
             worker.send({"source": source, "flags": flags, "seed": 1})

@@ -74,7 +74,7 @@ def probed(monkeypatch):
     return names
 
 
-@pytest.fixture(scope="module", params=["chromium", "firefox"])
+@pytest.fixture(scope="module", params=["chromium", pytest.param("firefox", marks=pytest.mark.soak)])
 def evaluate(request, browser, site):
     """Calls a function on an exercise's page."""
     with firefox.opened() if request.param == "firefox" else browser.new_page() as page:
@@ -100,7 +100,6 @@ def test_only_limited_messages_leave_the_sandbox(evaluate):
     assert evaluate(FIRST_REPLY, [late_snapshot, None, True]) == "message"
 
 
-@pytest.mark.soak_except("chromium")
 def test_python_reaches_neither_the_site_nor_the_next_program(evaluate, site, probed):
     later = TRACES + echo_with("pass")
     assert evaluate(OUTPUTS, [f"URL = '{site}probe-python'{INTRUDER}{later}", later]) == [
