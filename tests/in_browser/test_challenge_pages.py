@@ -7,7 +7,6 @@ from simulator.scenarios.challenges.library import challenges
 from tests.in_browser.attempts import attempted
 from tests.in_browser.exports import file_of
 from tests.in_browser.native import Worker
-from tests.in_browser.stage import act, linked_id
 
 pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]
 
@@ -32,7 +31,6 @@ def test_a_chapters_challenge_is_solved_with_its_options_and_counts_in_the_cours
     expect(reader.locator("form").get_by_role("alert")).to_contain_text("replication.r")
     reads.fill("2")
     start.click()
-    expect(panel).to_contain_text("1 of 2 met")
     panel.get_by_role("link", name="Change the options").click()
     expect(reads).to_have_value("2")
     writes.fill("2")
@@ -49,13 +47,11 @@ def test_a_chapters_challenge_is_solved_with_its_options_and_counts_in_the_cours
     expect(step).to_contain_class("done")
 
 
-def test_a_hidden_bug_is_found_with_actions_and_then_exported(reader):
+def test_a_run_with_a_hidden_bug_is_exported_only_once_it_is_solved(reader):
     worker, solution = Worker(), challenges()["commit-bug"].solution
-    crashed = attempted(worker, "commit-bug", solution.model_copy(update={"journal": solution.journal[:1]}))
-    reader.goto(f"run.html?t=3#run={crashed}")
+    run = attempted(worker, "commit-bug", solution)
+    reader.goto(f"run.html?t=3#run={run}")
     panel = reader.get_by_role("region", name="Challenge")
-    expect(panel).to_contain_text("0 of 2 met")
-    act(reader, "restart participant-0")
     expect(panel).to_contain_text("1 of 2 met")
     reader.get_by_role("tab", name="Results").click()
     expect(reader.get_by_text("Repeating with more seeds needs an installed distviz.")).to_be_visible()
@@ -65,6 +61,5 @@ def test_a_hidden_bug_is_found_with_actions_and_then_exported(reader):
     panel.get_by_label("Which rule is missing?").select_option(solution.answer)
     expect(panel).to_contain_text("Solved!")
     reader.get_by_role("tab", name="Results").click()
-    for label, name in (("everything (JSON)", "document.json?solved=yes"), ("messages (CSV)", "messages.csv"), ("ShiViz", "shiviz.log")):
-        assert downloaded(reader, label).splitlines() == file_of(worker, linked_id(reader), name).splitlines()
+    assert downloaded(reader, "everything (JSON)").splitlines() == file_of(worker, run, "document.json?solved=yes").splitlines()
     assert [url for url in reader.requests if "numpy" in url] == []

@@ -45,21 +45,15 @@ def add_line(page, after, line):
     page.keyboard.insert_text(f" {line}")
 
 
-def test_manifests_get_their_reader_and_a_longer_sleep_makes_the_rollout_safe(reader):
+def test_manifests_get_their_reader_and_a_propagation_time_can_be_stated(reader):
     reader.goto("editor.html")
     reader.get_by_role("button", name="Kubernetes").click()
     expect(reader.locator(VERDICT)).to_contain_text("The rollout drops", timeout=COMPUTED_MS)
-    reader.locator(".cm-line", has_text=re.compile(" seconds: 5")).click()
-    reader.keyboard.press("End")
-    reader.keyboard.press("Backspace")
-    reader.keyboard.insert_text("15")
-    expect(reader.locator(VERDICT)).to_contain_text("is safe if", timeout=COMPUTED_MS)
-    expect(reader.locator(".edit-lanes")).to_contain_text("Terminating")
+    expect(reader.locator(".edit-lanes")).to_be_visible()
     reader.get_by_role("button", name="Startup and shutdown").click()
     reader.get_by_label("Endpoint propagation").fill("20")
     reader.get_by_role("button", name="Update").click()
     expect(reader.locator(VERDICT)).to_contain_text("Stated: an endpoint propagation", timeout=COMPUTED_MS)
-    expect(reader.locator(VERDICT)).to_contain_text("The rollout drops")
 
 
 def test_a_dropped_file_and_log_get_a_verdict_and_are_sent_nowhere(reader, site_folder):

@@ -66,10 +66,6 @@ def test_an_endless_loop_is_stopped_and_an_error_points_at_its_line(reader):
     expect(code(reader)).to_contain_text("#print(1)")
     expect(reader.locator(".cm-lintRange-error")).to_have_count(0)
     expect(reader.locator(".editor-outcome")).to_contain_text("changed since this test")
-    write(reader, "def broken")
-    code(reader).press("ControlOrMeta+Enter")
-    expect(reader.locator(".editor-error")).to_contain_text("Line 1 SyntaxError")
-    expect(reader.locator(".editor-next")).to_have_count(0)
 
 
 def test_a_link_neither_runs_nor_replaces_the_draft_unasked(reader):

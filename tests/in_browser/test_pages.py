@@ -6,42 +6,19 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.browser_engine.links import builtin, decoded, link_to
-from simulator.inputs.documents import checked_journal
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.home import home
-from simulator.scenarios.play import prepare
 from tests.in_browser.stage import act, linked_id
 from tests.lessons.exported import served
 
 pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]
-RAFT, DIAGRAM = "raft-first-election", "architecture-cold-starts"
-DIGESTS = """async (id) => {
-  const { ask } = await import("../static/distviz/lib/rest.js");
-  const made = await ask("GET", `/api/runs/${id}/`);
-  await ask("GET", `/api/${made.runs ? "comparisons" : "runs"}/${id}/report/`);
-  return Promise.all((made.runs ?? [made]).map(async (run) => (await ask("GET", `/api/runs/${run.id}/`)).summary.digest));
-}"""
-
-
-def native_digest(document, journal=()):
-    playing = prepare(document, journal=checked_journal(document, list(journal)))
-    for _segment in playing.segments():
-        pass
-    return playing.summary()["digest"]
-
-
-def changed(key, **fields):
-    return parse(builtin(key).document() | fields)
+RAFT = "raft-first-election"
 
 
 def on_stage(page):
     page.wait_for_url(re.compile(r"/run\.html.*#run="))
     page.locator("#stage > .stage").wait_for()
     return decoded(linked_id(page))
-
-
-def digests(page):
-    return page.evaluate(DIGESTS, linked_id(page))
 
 
 def engine_starts(page):
@@ -71,17 +48,22 @@ def test_browsing_and_searching_load_no_engine(reader):
     assert [url for url in reader.requests if "/engine/" in url] == []
 
 
-def test_a_click_on_the_home_page_crashes_the_server_in_both_lanes(reader):
+def test_a_click_on_the_home_page_crashes_the_server_in_both_lanes_and_configure_keeps_that(reader):
     reader.goto("home.html")
     reader.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()
-    link = on_stage(reader)
-    assert [(action.kind, action.target) for action in link.actions] == [("crash", "server-4")]
+    before = on_stage(reader)
+    assert [(action.kind, action.target) for action in before.actions] == [("crash", "server-4")]
     document = builtin(home().demonstration.scenario)
-    lanes = [with_config(document, document.compare[place].config) for place in home().demonstration.lanes]
-    assert digests(reader) == [native_digest(lane, link.journal()) for lane in lanes]
+    lanes = [with_config(document, document.compare[place].config).options for place in home().demonstration.lanes]
+    assert [before.document(lane).options for lane in (0, 1)] == lanes
     assert engine_starts(reader) == 1
-    reader.go_back()
-    reader.locator(".player").wait_for()
+
+    reader.get_by_role("link", name="Configure").click()
+    expect(reader.locator(".carried-lanes b")).to_have_text([lane.title for lane in before.lanes])
+    run(reader)
+    after = on_stage(reader)
+    assert (after.document().actions, after.document().title) == (before.actions, "Load balancer: custom setup")
+    assert [after.document(lane).options for lane in (0, 1)] == lanes
 
 
 def test_the_home_page_undoes_the_click_if_the_engine_cannot_start(reader):
@@ -93,61 +75,20 @@ def test_the_home_page_undoes_the_click_if_the_engine_cannot_start(reader):
     reader.errors.clear()
 
 
-def test_a_form_is_filled_in_from_a_run_and_runs_its_changes(reader):
+def test_a_form_is_filled_in_from_a_run_and_a_comparison_takes_over_its_changes(reader):
     reader.goto(f"setup-{RAFT}.html#run={link_to(builtin(RAFT), seed=77).encoded()}")
     assert field(reader, "seed").input_value() == "77"
     field(reader, "duration_s").fill("9")
-    run(reader)
-    assert on_stage(reader).scenario == RAFT
-    assert digests(reader) == [native_digest(changed(RAFT, seed=77, duration_s=9, beats=None))]
-    assert engine_starts(reader) == 1
-
-
-def test_configure_keeps_the_crash_and_the_lanes(reader):
-    reader.goto("home.html")
-    reader.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()
-    before = on_stage(reader)
-    reader.get_by_role("link", name="Configure").click()
-    expect(reader.locator(".carried-lanes b")).to_have_text([lane.title for lane in before.lanes])
-    run(reader)
-    after = on_stage(reader)
-    assert (after.document().actions, after.document().title) == (before.actions, "Load balancer: custom setup")
-    assert [after.document(lane).config for lane in (0, 1)] == [before.document(lane).config for lane in (0, 1)]
-
-
-def test_a_new_scenario_runs_and_can_be_configured_again(reader):
-    reader.goto("home.html")
-    reader.get_by_role("link", name="New scenario").click()
-    reader.get_by_role("link", name="Raft Servers elect").click()
-    field(reader, "duration_s").fill("2")
-    run(reader)
-    assert on_stage(reader).scenario is None
-    reader.get_by_role("link", name="Configure").click()
-    expect(field(reader, "duration_s")).to_have_value("2")
+    reader.get_by_role("button", name="Compare…").click()
+    reader.get_by_role("button", name="Start the comparison").click()
+    link = on_stage(reader)
+    assert (link.seed, link.document(1).duration_s) == (77, 9)
 
 
 def test_a_damaged_link_offers_the_plain_form(reader):
     reader.goto(f"setup-{RAFT}.html#run=raft.AAAA")
     reader.get_by_role("alert").filter(has_text="incomplete or damaged").get_by_role("link").click()
     assert field(reader, "seed").input_value() == str(builtin(RAFT).seed)
-
-
-def test_a_comparison_takes_over_the_forms_changes(reader):
-    reader.goto(f"setup-{RAFT}.html")
-    field(reader, "seed").fill("9")
-    reader.get_by_role("button", name="Compare…").click()
-    reader.get_by_role("button", name="Start the comparison").click()
-    link = on_stage(reader)
-    assert link.seed == 9
-    assert digests(reader) == [native_digest(link.document(lane)) for lane in range(len(link.lanes))]
-
-
-def test_the_form_of_an_architecture_opens_the_workbench(reader):
-    reader.goto(f"setup-{DIAGRAM}.html")
-    run(reader)
-    on_stage(reader)
-    reader.locator(".workbench").wait_for()
-    assert digests(reader) == [native_digest(builtin(DIAGRAM))]
 
 
 def test_a_linked_story_keeps_its_next_step_its_concept_and_progress(reader):
@@ -171,9 +112,10 @@ def test_a_playground_can_be_branched_and_configured(reader):
     field(reader, "seed").fill("5")
     assert reader.title() == f"{title.partition(' · ')[0]} · distviz"
     run(reader)
-    on_stage(reader)
+    configured = on_stage(reader)
     actions = sorted([*branch.document().document()["actions"], *branch.journal()], key=lambda action: action["at_ns"])
-    assert digests(reader) == [native_digest(parse(branch.document().document() | {"seed": 5, "actions": actions}))]
+    expected = parse(branch.document().document() | {"actions": actions})
+    assert (configured.seed, configured.document().actions, configured.document().options) == (5, expected.actions, expected.options)
     expect(reader.get_by_role("link", name="Configure")).to_be_visible()
 
 

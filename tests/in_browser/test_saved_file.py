@@ -24,7 +24,7 @@ pytestmark = pytest.mark.proof
 def raft_file(tmp_path_factory):
     require_runtime()
     path = tmp_path_factory.mktemp("files") / "选举 1.html"
-    distviz.simulate("raft", {"duration_s": 4}).save(path, interactive=True)
+    distviz.simulate("raft", {"duration_s": 5.1}).save(path, interactive=True)
     return path
 
 

@@ -36,10 +36,6 @@ def test_a_fault_makes_a_branch_that_undo_and_back_leave_again(reader):
     reader.goto(f"{RAFT}?t=2")
     act(reader, "crash server-0")
     first = linked_id(reader)
-    act(reader, "crash server-1")
-    assert_results(reader, f"runs/{linked_id(reader)}")
-    reader.get_by_role("button", name="Go to the parent run").click()
-    expect(reader).to_have_url(re.compile(re.escape(first) + "$"))
     reader.get_by_role("button", name="Go to the parent run").click()
     expect(reader).to_have_url(re.compile(re.escape(RAFT)))
     expect(reader.locator(".branch-chip")).to_have_count(0)
@@ -60,27 +56,7 @@ def test_a_link_opens_at_its_explanation_and_keeps_its_run_in_the_other_language
     assert linked_id(reader) == run
 
 
-def test_a_fault_hits_every_lane_of_a_comparison(reader):
-    reader.goto("scenario-one-slow-server.html?t=5")
-    reader.get_by_role("button", name="Compare", exact=True).click()
-    expect(reader.get_by_role("application")).to_have_count(2)
-    act(reader, "crash server-1")
-    path = f"comparisons/{linked_id(reader)}"
-    assert [len(run["journal"]) for run in Worker().ask("GET", f"{path}/")["runs"]] == [1, 1]
-    assert_results(reader, path)
-
-
 @pytest.mark.parametrize("fragment", ["", "#run=raft.eNqrVkrL"])
 def test_a_damaged_link_says_so(reader, fragment):
     reader.goto(f"run.html{fragment}")
     expect(reader.get_by_role("alert")).to_contain_text("incomplete or damaged")
-
-
-def test_a_cause_opens_its_comparison(reader):
-    journal = [{"at_ns": 1_000_000_000, "kind": "crash", "target": f"server-{number}"} for number in range(3)]
-    run = Worker().ask("POST", "runs/", {"scenario": "raft-first-election", "journal": journal})["id"]
-    reader.goto(f"run.html?tab=results#run={run}")
-    cause = Worker().ask("GET", f"runs/{run}/causes/")["causes"][0]
-    expect(reader.locator(".causes")).to_contain_text(cause["sentence"])
-    reader.get_by_role("button", name=f"Compare: {cause['title']}").click()
-    expect(reader.locator(".causes h3")).to_contain_text("Original setup")

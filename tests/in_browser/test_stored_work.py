@@ -10,12 +10,10 @@ from playwright.sync_api import expect
 from simulator.browser_engine.links import decoded
 from tests.browser.conftest import run_id, wait_until_done
 from tests.conftest import PATIENCE_MS
-from tests.front.canvas import add, connect, part
 from tests.in_browser.conftest import SERVER
 from tests.in_browser.example_links import DOCUMENT, LANES, link_with
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
-from tests.in_browser.workbench import edited, setting, start
 
 pytestmark = pytest.mark.proof
 
@@ -107,22 +105,6 @@ def test_work_goes_from_the_site_through_a_file_to_a_server_with_its_digests(rea
     assert {wait_until_done(visitor, f"/api/runs/{run['id']}/")["digest"] for run in branches} == digests
     progress = visitor.request.get("/api/course/progress/").json()
     assert (progress["scenarios"], progress["challenges"]) == (PROGRESS["scenarios"], [])
-
-
-@pytest.mark.usefixtures("either_engine")
-def test_a_diagram_is_one_row_with_its_last_edit_and_its_branches(reader):
-    listing = reader.context.new_page()
-    listing.goto("work.html")
-    start(reader, 2)
-    add(reader, "Clients", "Service")
-    edited(reader, lambda: connect(reader, "users", "service"))
-    reader.keyboard.press("Escape")
-    longer = edited(reader, lambda: setting(reader, "Duration").fill("3"))
-    part(reader, "service").click()
-    crashed = edited(reader, reader.get_by_role("button", name="Crash service").click)
-    listing.get_by_role("button", name="1 run, 1 branch").click()
-    expect(listing.locator(".work-title")).to_have_text(["My system diagram"])
-    assert [entry["link"] for entry in json.loads(downloaded(listing, "Export all"))["runs"]] == [crashed, longer]
 
 
 def test_a_link_survives_signing_in_and_opens_at_its_moment(visitor, stack):

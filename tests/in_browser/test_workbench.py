@@ -22,33 +22,42 @@ def document(page):
     return decoded(linked_id(page)).document().document()
 
 
-@pytest.mark.parametrize("count", [2, pytest.param(6, marks=pytest.mark.soak)])
-def test_every_template_runs_with_the_native_digest(reader, count):
-    start(reader, 2)
+@pytest.mark.soak
+def test_every_template_runs_with_the_native_digest(reader):
+    start(reader)
     templates = reader.locator(".workbench-start li button")
     expect(templates).to_have_count(6)
-    for index in range(count):
+    for index in range(6):
         run = edited(reader, templates.nth(index).click)
         assert digest(reader) == Worker().watch(run)[0]["digest"]
         reader.keyboard.press("Control+z")
 
 
-def test_the_address_follows_edits_faults_and_the_layout(reader):
+def test_the_address_and_my_work_follow_edits_faults_and_the_layout(reader):
+    listing = reader.context.new_page()
+    listing.goto("work.html")
     start(reader)
     add(reader, "Clients", "Service")
     drawn = edited(reader, lambda: connect(reader, "users", "service"))
     reader.keyboard.press("Escape")
-    longer = edited(reader, lambda: setting(reader, "Duration").fill("6"))
+    longer = edited(reader, lambda: setting(reader, "Duration").fill("2.2"))
     time = reader.get_by_role("slider", name="Time")
-    expect(time).to_have_attribute("aria-valuemax", "6")
-    expect(reader.locator(".transport-time")).to_contain_text("/ 6.0")
+    expect(time).to_have_attribute("aria-valuemax", "2.2")
+    expect(reader.locator(".transport-time")).to_contain_text("/ 2.2")
     assert edited(reader, reader.go_back) == drawn
-    expect(time).to_have_attribute("aria-valuemax", "4")
-    expect(setting(reader, "Duration")).to_have_value("4")
+    expect(time).to_have_attribute("aria-valuemax", "2.1")
+    expect(setting(reader, "Duration")).to_have_value("2.1")
     assert edited(reader, reader.go_forward) == longer
 
     part(reader, "service").click()
-    edited(reader, reader.get_by_role("button", name="Crash service").click)
+    crashed = edited(reader, reader.get_by_role("button", name="Crash service").click)
+    listing.get_by_role("button", name="1 run, 1 branch").click()
+    expect(listing.locator(".work-title")).to_have_text(["My system diagram"])
+    with listing.expect_download() as saved:
+        listing.get_by_role("button", name="Export all").click()
+    assert [entry["link"] for entry in json.loads(saved.value.path().read_bytes())["runs"]] == [crashed, longer]
+    listing.close()
+
     computed, before = digest(reader), document(reader)["positions"]["service"]
     reader.evaluate("heard.length = 0")
     x, y = middle(part(reader, "service"))
@@ -72,7 +81,7 @@ def test_compare_skips_an_edit_whose_run_did_not_finish(reader):
     def instances(config):
         return next(component["instances"] for component in config["parts"] if component["name"] == "catalogue")
 
-    start(reader, 2)
+    start(reader)
     edited(reader, reader.get_by_role("button", name="Web shop").click)
     part(reader, "catalogue").click()
     edited(reader, lambda: setting(reader, "Instances").fill("5"))

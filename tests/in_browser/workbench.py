@@ -16,7 +16,8 @@ def setting(page, name):
     return page.get_by_role("complementary", name="Inspector").get_by_label(name).and_(page.locator("input")).first
 
 
-def start(page, duration_s=4):
+def start(page):
+    """An empty diagram that lasts 2.1 s, which gives the fewest segments."""
     page.add_init_script(WATCH_WORKER)
     page.goto("draw.html")
-    setting(page, "Duration").fill(str(duration_s))
+    setting(page, "Duration").fill("2.1")
