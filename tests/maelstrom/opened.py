@@ -66,7 +66,7 @@ def opened(folder: Path, *words: str) -> Iterator[Opened]:
     os.mkfifo(fifo)
     browser.write_text(f'#!/bin/sh\necho "a browser is noisy"\necho "$1" > "{fifo}"\n')
     browser.chmod(0o755)
-    command = [sys.executable, "-m", "distviz", "maelstrom", *words, "--open", "--json", "--store", str(folder / "store")]
+    command = [sys.executable, "-m", "distviz", "maelstrom", *words, "--open", "--json", "--empty-dir", "--store", str(folder / "store")]
     environment = os.environ | {"BROWSER": str(browser)}
     with (
         os.fdopen(os.open(fifo, os.O_RDWR)) as urls,
@@ -75,8 +75,6 @@ def opened(folder: Path, *words: str) -> Iterator[Opened]:
         page = Opened(process, "")
         try:
             first = process.stderr.readline()
-            if first.startswith("Each node gets a copy"):  # the repository is too large for one
-                first = process.stderr.readline()
             assert first.startswith("Opening http://127.0.0.1:"), first + process.stderr.read()
             page.url = urls.readline().strip()
             assert page.url in first

@@ -28,6 +28,7 @@ FATAL = {
 }
 
 
+@pytest.mark.soak_except(*(f"{kind}-True" for kind in FATAL), "not_json-False", "swapped-False", "exited-False", "signalled-False")
 @pytest.mark.parametrize("deterministic", [False, True])
 @pytest.mark.parametrize("kind", FATAL)
 def test_protocol_error_ends_the_test(tmp_path, kind, deterministic):

@@ -111,7 +111,6 @@ def test_programs_text_cannot_control_the_terminal(tmp_path):
 @pytest.mark.proof
 def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
     words = (
-        "maelstrom",
         "hunt",
         "-w",
         "broadcast",
@@ -130,16 +129,17 @@ def test_hunt_finds_and_shrinks_a_failure_on_any_number_of_cores(tmp_path):
         "--no-store",
         "--json",
     )
-    alone, together = (processes.run(*words, "--nemesis", "partition,duplication", "--jobs", jobs) for jobs in (1, 2))
-    found = json.loads(alone.out)
-    assert alone.code == together.code == 1 and found["hunt"] == json.loads(together.out)["hunt"]
+    code, out = maelstrom(*words, "--nemesis", "partition,duplication", "--jobs", 1)
+    together = processes.run("maelstrom", *words, "--nemesis", "partition,duplication", "--jobs", 2)
+    found = json.loads(out)
+    assert code == together.code == 1 and found["hunt"] == json.loads(together.out)["hunt"]
     assert [fault["kind"] for fault in found["hunt"]["faults"]] == ["partition"] and found["hunt"]["time_limit_s"] < 3
     assert found["valid"] is False and found["repeatable"] is True
-    passing = processes.run(*words, "--nemesis", "duplication")
-    passed = json.loads(passing.out)
+    code, out = maelstrom(*words, "--nemesis", "duplication", "--jobs", 1)
+    passed = json.loads(out)
     assert passed.pop("report")["headline"] == "Valid: no test failed in 2 seeds."
     assert passed.pop("exercised")["not_tried"] == ["partition", "kill", "pause", "loss", "delay"]
-    assert (passing.code, passed) == (0, {"valid": True, "hunt": {"seeds": 2, "failed": 0, "undecided": 0}})
+    assert (code, passed) == (0, {"valid": True, "hunt": {"seeds": 2, "failed": 0, "undecided": 0}})
     assert [finding["kind"] for finding in found["report"]["findings"]][:2] == ["check", "schedule"]
 
 
@@ -171,7 +171,7 @@ def test_hunt_refuses_a_program_that_is_not_deterministic(tmp_path):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("ending", [None, signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
+@pytest.mark.parametrize("ending", [None, signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.soak), signal.SIGKILL])
 def test_no_child_process_outlives_the_command(tmp_path, ending):
     """The node and three children, two in sessions of their own, hold a FIFO open. It reaches its end only when all are dead."""
     fifo = tmp_path / "alive"

@@ -44,17 +44,24 @@ def test_every_workload_has_an_exercise():
 
 @pytest.mark.proof
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_the_starter_and_the_example_pass(run, language):
+def test_the_starter_passes(run, language):
     assert run("starter", "-w echo --node-count 1 --time-limit 2", language)["valid"] is True
-    assert run("broadcast", PARTITIONED, language)["valid"] is True
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("javascript", "go")
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_example_passes(run, language):
+    """Among the proofs, test_hunts.py runs the one in Python."""
+    assert run("broadcast", PARTITIONED, language)["valid"] is True
+
+
+@pytest.mark.soak
 def test_those_partitions_defeat_a_broadcast_without_retries(run):
     assert failed(run("solutions/broadcast_flood", PARTITIONED)) == ["set_full"]
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_broadcast_bug_needs_a_partition(run):
     assert run("bugs/broadcast", f"{PARTITIONED} --nemesis none")["valid"] is True
 

@@ -87,10 +87,10 @@ def test_the_solution_meets_the_targets_and_exchanges_the_messages_of_the_page(r
     assert {kind for kind, _fields in seen} - {"init", "init_ok", "error"} <= {kind for kind, _fields in shown}
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("build-g-set")
+@pytest.mark.soak
 @pytest.mark.parametrize("key", exercises())
 def test_the_solution_is_repeatable(run, key):
+    """Among the proofs, test_examples.py checks that of Raft."""
     page = exercise_content.page(key)
     assert run(page.checks[0].commands["python"], "--bin", page.bug.solution_file, "--seed", "1", twice=True)["repeatable"] is True
 
@@ -119,6 +119,7 @@ def test_the_planted_bug_fails_as_the_page_says(run, key):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("build-txn-list-append---consistency-models serializable")
 @pytest.mark.parametrize(
     ("key", "flags"),
     [

@@ -71,7 +71,7 @@ def test_pause_stops_a_real_process_until_the_test_resumes_it(tmp_path):
 @pytest.mark.parametrize(
     ("fault", "is_valid"), [("partition", False), ("kill", False), ("loss", False), ("pause", True), ("duplication", True), ("delay", True)]
 )
-@pytest.mark.soak_except("kill-False", "loss-False", "duplication-True", "pause-True")
+@pytest.mark.soak_except("loss-False", "duplication-True")
 def test_gossip_without_retries_fails_only_under_lossy_faults(tmp_path, fault, is_valid):
     found = replayed(
         program(tmp_path, GOSSIP, "seen = []"),

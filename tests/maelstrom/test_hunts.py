@@ -119,9 +119,8 @@ def test_a_clean_hunt_names_the_nodes_without_a_client():
     assert coverage.extended(Report("hunt", Severity.OK, "", outcome="yes")).warnings[0].startswith("No client used n2, so")
 
 
-@pytest.mark.quick_rows("g-set")
 @pytest.mark.parametrize("workload", ["g-set", "lin-kv", "kafka"])
-@pytest.mark.soak_except("g-set", "kafka")
+@pytest.mark.soak_except("g-set")
 def test_a_seed_repeats_from_its_actions(workload):
     for guided in seed_results(*prepared([*solution_words(workload), "--nemesis", "all", "--recovery-time", "5"]), range(1, 8)):
         with in_process():
@@ -140,7 +139,9 @@ def test_real_processes_give_the_same_results(workload, monkeypatch):
         assert (real.trial, real.inputs, real.results.document()) == (fast.trial, fast.inputs, fast.results.document())
 
 
-@pytest.mark.parametrize("count", [pytest.param(4, marks=pytest.mark.proof), pytest.param(50, marks=pytest.mark.soak)])
+@pytest.mark.proof
+@pytest.mark.soak_except("lin-kv-4", "kafka-4", "g-counter-4")
+@pytest.mark.parametrize("count", [4, 50])
 @pytest.mark.parametrize("workload", SOLUTIONS)
 def test_a_correct_program_gets_no_failure_and_no_warning(workload, count):
     found = [*seed_results(*prepared(solution_words(workload)), range(1, count + 1))]
@@ -150,10 +151,17 @@ def test_a_correct_program_gets_no_failure_and_no_warning(workload, count):
 
 @pytest.mark.quick_rows("retry-counts-twice")
 @pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.name)
-def test_the_default_hunt_finds_a_planted_bug_and_spares_its_correct_version(bug):
-    seeds = [FIRST_FAILING_SEEDS[bug.name]]
-    (planted,), (correct,) = (seed_results(*prepared(planted_words(bug, is_correct)), seeds) for is_correct in (False, True))
-    assert planted.fails("workload") and correct.results.valid == "yes"
+def test_the_default_hunt_finds_a_planted_bug(bug):
+    (result,) = seed_results(*prepared(planted_words(bug)), [FIRST_FAILING_SEEDS[bug.name]])
+    assert result.fails("workload")
+
+
+@pytest.mark.quick_rows("retry-counts-twice")
+@pytest.mark.soak_except("retry-counts-twice", "figure-8")
+@pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.name)
+def test_the_seed_that_finds_a_planted_bug_spares_its_correct_version(bug):
+    (result,) = seed_results(*prepared(planted_words(bug, correct=True)), [FIRST_FAILING_SEEDS[bug.name]])
+    assert result.results.valid == "yes"
 
 
 def test_slow_convergence_is_a_warning_unless_the_user_has_set_a_limit(tmp_path):

@@ -28,6 +28,7 @@ if kind == "broadcast":
 if kind != "gossip":
     reply(**({"messages": seen} if kind == "read" else {}))
 """
+ONLY_ERRORS = "reply() if kind in ('init', 'topology') else reply(type='error', code=11)"
 FLOODED = {"workload": "broadcast", "nodes": ("n0", "n1"), "deterministic": True, "time_limit_s": 1, "recovery_s": 1}
 SHORT = ("-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50", "--deterministic", "--seed", "1", "--no-store")
 
@@ -81,8 +82,9 @@ def test_packet_faults_last_until_the_last_one_ends():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("exit-echo", "exit-kafka", "errors-broadcast", "errors-lin-kv", "errors-txn-list-append")
 @pytest.mark.parametrize("name", WORKLOADS)
-@pytest.mark.parametrize("handler", ["sys.exit(1)", "reply() if kind in ('init', 'topology') else reply(type='error', code=11)"])
+@pytest.mark.parametrize("handler", ["sys.exit(1)", ONLY_ERRORS], ids=["exit", "errors"])
 def test_broken_program_never_looks_valid(tmp_path, name, handler):
     text = (saved(tmp_path, replayed(program(tmp_path, handler), workload=name, deterministic=True)) / "jepsen.log").read_text("utf-8")
     assert ":valid? true" not in text and "looks good" not in text and re.search(r"\n :valid\? (false|:unknown)\}\n", text)

@@ -40,6 +40,7 @@ def changed_files():
     return store.load(Path("store/latest")).recording.header.changed_files
 
 
+@pytest.mark.soak_except("hidden-folder", "sibling-module", "appending", "renaming", "deleting", "adding-to-a-folder", "beside-the-script")
 @pytest.mark.parametrize("name", CASES)
 def test_each_node_has_its_own_fresh_copy(tmp_path, name):
     case = CASES[name]
@@ -68,11 +69,6 @@ def test_what_is_left_out_is_named_and_can_be_passed(tmp_path, monkeypatch):
     Case("assert read(sys.argv[1]) and not read('big.db')", {"big.db": "x" * 1_000_001}).write(tmp_path)
     code, output = run("--", "big.db")
     assert code == 0 and "without big.db" in output and "--shared-dir" in output
-
-
-def test_a_bug_that_a_config_enables_is_found(tmp_path):
-    Case("assert not read('node.ini')", {"node.ini": "on"}).write(tmp_path)
-    assert (run()[0], run("--empty-dir")[0]) == (1, 0)
 
 
 def test_a_node_starts_once(tmp_path, tmp_path_factory):
@@ -129,6 +125,7 @@ def test_written_files_outlive_a_killed_command(tmp_path, sent, modified_ns, is_
     assert path.exists() == ("are in scratch" in errors) == is_kept
 
 
+@pytest.mark.soak_except("--log=state")
 @pytest.mark.parametrize("argument", ["state", "./state", "--log=state"])
 def test_a_file_named_by_an_argument_appears_but_is_not_shared_by_the_next_test(tmp_path, argument):
     Case(STATE.replace("'state'", "sys.argv[1].split('=')[-1]"), {}).write(tmp_path)

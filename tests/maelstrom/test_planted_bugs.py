@@ -1,6 +1,6 @@
 """Each planted bug passes a test without faults, and fails a scripted test that its correct version passes.
 
-This checks the catalogue rather than the product, so most rows run in the soak. test_hunts.py finds each of the bugs among the proofs.
+This checks the catalogue rather than the product, so it runs in the soak. test_hunts.py finds each of the bugs among the proofs.
 """
 
 import pytest
@@ -24,9 +24,8 @@ def test_every_bug_has_one_witness() -> None:
     assert sorted(bug.name for bug in BUGS) == sorted(WITNESSES)
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 @each_bug
-@pytest.mark.soak_except("lease-counted-from-reply")
 def test_the_witness_rejects_only_the_planted_bug(bug: PlantedBug) -> None:
     witness = WITNESSES[bug.name]
     checks = _results(witness.trial(bug, correct=False))["checks"]
@@ -34,9 +33,8 @@ def test_the_witness_rejects_only_the_planted_bug(bug: PlantedBug) -> None:
     assert _results(witness.trial(bug, correct=True))["valid"] == "yes"
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 @each_bug
-@pytest.mark.soak_except("block-overrun")
 def test_the_planted_bug_passes_on_a_healthy_network(bug: PlantedBug) -> None:
     assert _results(Trial(bug.command(), bug.config(), seed=1))["valid"] == "yes"
 

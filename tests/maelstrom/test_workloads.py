@@ -46,9 +46,9 @@ ODD = [
 ]
 
 
-@pytest.mark.proof_rows("1-txn-list-append", "1-txn-rw-register", "7-txn-list-append", "7-txn-rw-register")
+@pytest.mark.proof_rows("7-txn-list-append", "7-txn-rw-register")
 @pytest.mark.parametrize("name", WORKLOADS)
-@pytest.mark.parametrize("clients", [1, 7])
+@pytest.mark.parametrize("clients", [pytest.param(1, marks=pytest.mark.soak), 7])
 def test_a_correct_cluster_is_valid_despite_timeouts(name, clients):
     assert name in INVARIANTS
     for seed in range(3):

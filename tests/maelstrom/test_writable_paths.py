@@ -52,7 +52,7 @@ def read_files(root):
 
 
 @needs_landlock
-@pytest.mark.soak_except("append-project", "append-home", "append-other", "remove-project", "rename-home", "link-other", "create-home")
+@pytest.mark.soak_except("append-other", "remove-project", "rename-home", "link-other", "create-home")
 @pytest.mark.parametrize("folder", ["project", "home", "other"])
 @pytest.mark.parametrize("statement", CHANGES.values(), ids=CHANGES)
 def test_an_absolute_path_can_be_read_but_not_changed(root, folder, statement):
