@@ -96,7 +96,7 @@ def test_the_size_of_times_makes_no_difference(numpy_worker, duration_s):
         assert mismatches(visit(document, varied_actions(document, 0)), numpy_worker) == [], document.system
 
 
-@pytest.mark.soak
+@pytest.mark.proof
 def test_a_planted_overflow_is_found_although_the_digest_is_equal():
     """The planted sort key has the platform's default integer type, which is harmless with 64 bits."""
     source = inspect.getsource(segment_writer.latency_columns)

@@ -67,7 +67,7 @@ def test_python_program_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_api")
 
 
-@copies(since=LAST, large=False, quick=[], proof=[])
+@copies(since=LAST, large=False, quick=[], proof=[LAST])
 def test_python_program_with_extensions_gets_the_recorded_results(release, tmp_path):
     check_python_program(release, tmp_path, "python_extensions")
 

@@ -36,7 +36,6 @@ def test_the_published_section_is_current(simulated):
     assert report.write_section(comparisons, MEASUREMENTS) == published, "Run: python -m tests.validation.stress"
 
 
-@pytest.mark.soak
 def test_a_model_without_passive_checks_disagrees_with_nginx():
     comparison = compare_table(NGINX, simulate_table(NGINX, pairs=["passive.on=false"]), MEASUREMENTS)
     assert len(comparison.disagreeing) > 4
