@@ -1,6 +1,7 @@
 """For the tests of the space-time diagram and the history: a made-up Run, and pages that show it."""
 
 import base64
+from functools import cache
 
 import pytest
 
@@ -10,6 +11,7 @@ from tests.front.synthetic_actors import Actors, system
 ACTORS = Actors(seconds=4, crashes=[("acceptor-1", 1.2, 2.0)], cuts=[(["acceptor-3", "acceptor-4"], 2.2, 2.9)], idle=[(1.0, 1.6)], breaches=[(3, 0.5)])
 
 
+@cache
 def payloads(actors, window_s=1.0):
     """The Segments as texts."""
     return [base64.b64encode(payload).decode() for payload in actors.segments(window_s)]

@@ -48,6 +48,7 @@ def test_number_in_an_action_has_its_unit_or_title(page, site):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("cancelled")
 @pytest.mark.parametrize("state", ["budget", "cancelled", "failed"])
 def test_cursor_and_story_stop_where_the_data_ends(page, site, state):
     page.set_viewport_size({"width": 1440, "height": 900})

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.proof
 WORK = {"do": "work"}
 
 
+@pytest.mark.soak_except("retry-storm-35-texts0-shapes0", "false-payments-10-texts3-shapes3")
 @pytest.mark.parametrize(
     ("key", "at_s", "texts", "shapes"),
     [

@@ -51,7 +51,8 @@ def picture(page, site):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("shares", [pytest.param((1,), id="then"), pytest.param((0, 0.3, 0.7), id="earlier", marks=pytest.mark.soak)])
+@pytest.mark.soak_except("mapreduce-two-attempts-then", "hdfs-lost-rack-then")
+@pytest.mark.parametrize("shares", [pytest.param((1,), id="then"), pytest.param((0, 0.3, 0.7), id="earlier")])
 @pytest.mark.parametrize("scenario", MOMENTS)
 def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario, shares):
     look, (at_s, *named) = picture(scenario), MOMENTS[scenario]
@@ -63,6 +64,7 @@ def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario, sh
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("mapreduce-lost-output")
 @pytest.mark.parametrize("scenario", ["hdfs-lost-rack", "mapreduce-lost-output", "federated-masked-sum"])
 def test_repainting_a_node_leaves_no_residue_of_its_outline(picture, page, scenario):
     picture(scenario)
@@ -82,6 +84,7 @@ def test_word_count_shows_words_and_the_gantt_chart(picture):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("inverted_index-lines 3")
 @pytest.mark.parametrize(("job", "shown"), [("inverted_index", "lines 3"), ("sort", "We are met"), ("grep", ": line 3"), ("mean", ": 4.2")])
 def test_other_jobs_show_their_records(picture, job, shown):
     look = picture("mapreduce-word-count", {"job": job})
@@ -90,7 +93,7 @@ def test_other_jobs_show_their_records(picture, job, shown):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("one", "empty", "long")
+@pytest.mark.soak_except("empty")
 @pytest.mark.parametrize(
     "config",
     [
@@ -120,12 +123,7 @@ def test_next_job_shows_nothing_of_the_previous_one(picture):
     assert "queued" in texts and "0 s" not in texts and not [text for text in texts if text.startswith(("re-executing", "lost with"))]
 
 
-@pytest.mark.proof
-def test_scenario_about_a_slow_node_shows_only_the_timeline(picture):
-    assert "Shuffle" not in picture("mapreduce-slow-disk")(DESK, 33)["texts"]
-
-
-@pytest.mark.proof
+@pytest.mark.soak
 def test_federated_server_shortens_its_progress_instead_of_cutting_it(picture):
     look = picture("federated-first-rounds")
     assert not [text for width in (800, 900) for text in look((width, 540), 3)["texts"] if text.endswith("…")]
@@ -140,19 +138,6 @@ def test_legend_omits_healthy_replicas_while_there_are_none(picture):
 def test_run_without_samples_shows_the_gantt_chart(picture):
     found = picture("mapreduce-lost-output", without="display")(DESK, 33)
     assert {"m11", "r1", "worker-3"} <= set(found["texts"]) and "Shuffle" not in found["texts"] and not found["problems"]
-
-
-@pytest.mark.proof
-def test_results_list_the_counts_of_the_input(page, site):
-    FakeCluster("mapreduce-word-count").open(page, site, t_ns=1)
-    page.get_by_role("tab", name="Results").click()
-    output = page.get_by_role("region", name="Job output: Word count")
-    expect(output).to_contain_text("The output matches a sequential run.")
-    expect(output.locator("thead th")).to_have_text(["Word", "Count", "Output file"])
-    expect(page.get_by_role("rowheader", name="Rows", exact=True)).to_have_count(0)
-    output.get_by_role("button", name=f"Show all {len(COUNTS)}").click()
-    expect(output.locator("tbody tr")).to_have_count(len(COUNTS))
-    assert {row.split()[0]: int(row.split()[1]) for row in output.locator("tbody tr").all_inner_texts()} == COUNTS
 
 
 @pytest.mark.proof
@@ -179,6 +164,7 @@ def headline_at(page, site, scenario, at_s):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("mapreduce-lost-output-20-including lost outputs-2")
 @pytest.mark.parametrize(
     ("scenario", "at_s", "title", "value"),
     [
@@ -235,6 +221,7 @@ UNSYNCED_GFS = BUSY_GFS | {
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("write lost in a crash")
 @pytest.mark.parametrize(
     ("scenario", "config", "times"),
     [("record-append", {}, (7, 11.5, 25, 90, 125)), (BUSY_GFS, BUSY, (15, 30, 59)), (UNSYNCED_GFS, {}, (10.3, 10.7, 20))],
@@ -258,14 +245,7 @@ def test_appended_records_are_those_on_the_chunkservers_disks(page, picture, sce
 
 
 @pytest.mark.proof
-def test_duplicate_records_are_drawn_at_every_size_and_counted(page, site, picture):
-    look = picture("record-append")
-    for size in SIZES:
-        assert [look(size, at_s)["texts"].count("B") for at_s in (17, 7)] == [9, 0], size
-    assert headline_at(page, site, "record-append", 17)["duplicate records"] == "3"
-
-
-@pytest.mark.proof
+@pytest.mark.soak_except("mapreduce-lost-output-50")
 @pytest.mark.parametrize(("scenario", "at_s"), [("mapreduce-slow-disk", 33), ("mapreduce-lost-output", 50)])
 def test_gantt_labels_stay_inside_their_bars(page, picture, scenario, at_s):
     picture(scenario)

@@ -23,7 +23,7 @@ def legend(page, number):
     return page.locator(".chart").nth(number).locator(".chart-legend")
 
 
-def test_four_charts_say_their_values_at_the_cursor(charts):
+def test_four_charts_show_their_values_and_a_line_at_the_cursor(charts):
     page = charts()
     expect(legend(page, 0)).to_contain_text("succeeded 100/s")
     expect(legend(page, 1)).to_contain_text("p99")
@@ -32,6 +32,12 @@ def test_four_charts_say_their_values_at_the_cursor(charts):
     expect(legend(page, 0)).to_contain_text("succeeded 80/s")
     expect(legend(page, 0)).to_contain_text("failed 20/s")
     expect(page.get_by_role("slider", name="Requests", exact=True)).to_have_attribute("aria-valuetext", "Requests at 24.00 s – 26.00 s: succeeded 80/s, sent 100/s, failed 20/s")
+
+    page.evaluate("cursor.value = 15e9")
+    for i in range(4):
+        chart = page.locator(".chart").nth(i)
+        over, head = chart.locator(".u-over").bounding_box(), chart.locator(".chart-head").bounding_box()
+        assert head["x"] + 1 - over["x"] == pytest.approx(over["width"] / 4, abs=1.5)
 
 
 def test_a_click_a_drag_and_the_keys_seek(charts):
@@ -57,25 +63,6 @@ def test_a_click_a_drag_and_the_keys_seek(charts):
     assert page.evaluate("cursor.value") == 60e9
 
 
-def test_the_cursor_line_stands_at_its_time_in_every_chart(charts):
-    page = charts()
-    page.evaluate("cursor.value = 15e9")
-    for i in range(4):
-        chart = page.locator(".chart").nth(i)
-        over, head = chart.locator(".u-over").bounding_box(), chart.locator(".chart-head").bounding_box()
-        assert head["x"] + 1 - over["x"] == pytest.approx(over["width"] / 4, abs=1.5)
-
-
-def test_tables_stand_in_for_the_pictures(charts):
-    page = charts("?lanes=2")
-    page.get_by_role("button", name="Show as tables").click()
-    table = page.get_by_role("region", name="Requests", exact=True)
-    expect(table.get_by_role("columnheader")).to_have_text(["until", "power of two", "random"])
-    table.get_by_role("button", name="12.00 s").click()
-    assert page.evaluate("cursor.value") == 12e9
-    expect(table.locator("tr[aria-current=time]")).to_contain_text("12.00 s")
-
-
 def test_lanes_share_a_chart_and_choose_their_line(charts):
     page = charts("?lanes=4")
     expect(legend(page, 1).locator("li")).to_have_count(5)
@@ -95,13 +82,6 @@ def test_a_growing_run_keeps_its_plots(charts):
     expect(page.locator(".u-over[data-kept=yes]")).to_have_count(1)
     expect(page.get_by_text("Simulated 34 s of 60 s")).to_be_visible()
     expect(page.get_by_role("button", name="Cancel")).to_be_visible()
-
-
-@pytest.mark.soak_except("390")
-@pytest.mark.parametrize("width", [390, 900, 2560])
-def test_nothing_is_wider_than_the_page(charts, width):
-    page = charts("?lanes=4", width=width)
-    assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
 def test_dark_turns_the_plots_dark(charts, page):

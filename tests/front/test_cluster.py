@@ -79,6 +79,7 @@ def same(told, truth):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("raft")
 def test_the_fold_to_a_window_s_end_is_the_next_keyframe(run):
     page, keyframes, _ = run
     told = evaluate_json(page, """async (count) => {
@@ -239,6 +240,7 @@ PICTURE = """async ([width, height]) => {
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("size1")
 @pytest.mark.parametrize("size", [[1040, 560], [390, 420], [500, 240]])
 def test_every_node_has_a_place_of_its_own_and_is_found_there(trace, size):
     trace.evaluate(PICTURE, size)

@@ -35,6 +35,7 @@ def open_challenge(page, site, at_s: float, **rules) -> None:
     fake.open(page, site, t_ns=int(at_s * S), challenge=CHALLENGE | rules)
 
 
+@pytest.mark.soak_except("3-rules0-View results", "1.5-rules3-Crash server-")
 @pytest.mark.parametrize(
     ("at_s", "rules", "offer"),
     [

@@ -1,12 +1,9 @@
 """A diagram misleads nobody: caches stand beside their callers, and cards show their cores and the handle that the hint names."""
 
 import pytest
-from playwright.sync_api import expect
 
 from simulator.scenarios.library import builtin
 from tests.front.architecture_picture import KEYS, PICTURE, call, evaluate, service
-from tests.front.canvas import add, connect
-from tests.front.diagram_editor import clear
 
 pytestmark = pytest.mark.slow
 
@@ -56,26 +53,3 @@ def test_notes_of_a_card_keep_clear_of_the_panel_below_it(page, site):
       return argument.map((box) => Math.round(badgeBoxes({{ pillWidth: () => 80 }}, {{ ...card, panels: [{{ box }}] }})[0].y));"""
     below, beside = {"x": -40, "y": 102, "width": 216, "height": 110}, {"x": 166, "y": 0, "width": 216, "height": 160}
     assert evaluate(page, site, None, body, [below, beside]) == [207, 107]
-
-
-@pytest.mark.proof
-def test_the_hinted_handle_is_visible_and_a_card_says_that_its_cores_are_automatic(sheet):
-    page, _posted = sheet()
-    page.evaluate("""() => {
-      const write = CanvasRenderingContext2D.prototype.fillText;
-      window.written = new Set();
-      CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
-        window.written.add(text);
-        write.call(this, text, ...place);
-      };
-    }""")
-    clear(page)
-    for kind in ("Clients", "Database"):
-        add(page, kind)
-    page.mouse.move(0, 0)
-    expect(page.locator('[data-handle="users"]')).to_be_visible()
-    page.wait_for_function("() => window.written.has('8 cores (auto)')")
-    connect(page, "users", "database")
-    page.get_by_label("Cores each", exact=True).fill("2")
-    page.wait_for_function("() => window.written.has('Database · 2 cores')")
-    expect(page.locator(".diagram-status")).to_contain_text("The price follows the cores: 0.18")

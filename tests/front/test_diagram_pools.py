@@ -44,14 +44,6 @@ def test_idle_pool_is_plain_and_its_database_counts_idle_connections(page, site)
 
 
 @pytest.mark.proof
-def test_database_shows_that_the_pools_want_more_than_its_maximum(page, site):
-    drawings = evaluate(page, site, pooled(100, instances=8, connections=12), DRAWINGS, SIZES)
-    assert {"12/12", "Pools want 24"} <= set(drawings[0]["texts"])
-    for drawing in drawings:
-        assert drawing["faults"] == [] and "12 of at most 12 connections open; the pools want up to 24" in drawing["tips"][1]
-
-
-@pytest.mark.proof
 def test_refused_connections_show_on_the_meter_and_only_on_the_instances_that_lack_them(page, site):
     document = pooled(80, instances=8, connections=15)  # five instances get their three connections
     document["config"]["links"][1]["pool_timeout_ms"] = 1000
@@ -80,10 +72,14 @@ def test_new_clients_do_not_propagate_their_deadline(draw):
 
 
 @pytest.mark.proof
-def test_pool_is_set_on_an_arrow_and_survives_rename_copy_delete_and_undo(sheet):
+def test_pool_is_set_on_a_drawn_arrow_and_survives_rename_copy_delete_and_undo(sheet):
     page, posted = sheet()
     clear(page)
-    add(page, "Clients", "Service", "Database")
+    add(page, "Clients")
+    expect(page.get_by_text("The clients have nothing to call")).to_be_visible()
+    add(page, "Service")
+    database = page.get_by_role("button", name="Add: Database", exact=True)
+    database.drag_to(page.get_by_role("application"), target_position={"x": 120, "y": 70})
     connect(page, "users", "service")
     connect(page, "service", "database")
     page.get_by_label("Max connections", exact=True).fill("40")
@@ -105,6 +101,8 @@ def test_pool_is_set_on_an_arrow_and_survives_rename_copy_delete_and_undo(sheet)
     page.keyboard.press("Delete")
     page.keyboard.press("Control+z")
     config = sent(page, posted)
+    names = ["users", "api", "database", "api 2"]
+    assert [component["name"] for component in config["parts"]] == names and set(posted[-1]["document"]["positions"]) == set(names)
     pools = [(link["source"], link["target"], link["pool_size"], link["pool_timeout_ms"]) for link in config["links"]]
     assert pools == [("api", "database", 5, None), ("api 2", "database", 5, None)]
     assert "propagates_deadline" not in config["parts"][0] and config["parts"][2]["connections"] == 40

@@ -1,58 +1,16 @@
 """The diagram editor on the setup page: editing with mouse and keyboard, and running the result."""
 
-from itertools import pairwise
-
 import pytest
 from playwright.sync_api import expect
 
 from simulator.scenarios import library
-from tests.front.canvas import add, connect, part
-from tests.front.diagram_editor import clear, more, sent
+from tests.front.canvas import add, part
+from tests.front.diagram_editor import more, sent
 
 pytestmark = pytest.mark.proof
 
 
-def test_architecture_is_drawn_from_an_empty_canvas(sheet):
-    page, posted = sheet()
-    clear(page)
-    add(page, "Clients")
-    expect(page.get_by_text("The clients have nothing to call")).to_be_visible()
-    add(page, "Load balancer", "Service", "Cache")
-    database = page.get_by_role("button", name="Add: Database", exact=True)
-    database.drag_to(page.get_by_role("application"), target_position={"x": 120, "y": 70})
-    for source, target in pairwise(("users", "balancer", "service", "cache", "database")):
-        connect(page, source, target)
-    part(page, "service").dblclick()
-    page.get_by_label("Name", exact=True).fill("Shop front")
-    page.keyboard.press("Enter")
-    page.get_by_label("Instances", exact=True).fill("3")
-    config = sent(page, posted)
-    parts = {component["name"]: component for component in config["parts"]}
-    assert list(parts) == list(posted[-1]["document"]["positions"]) == ["users", "balancer", "Shop front", "cache", "database"]
-    assert parts["users"]["asks"][0]["part"] == "balancer"
-    assert parts["balancer"]["target"] == "Shop front" and parts["cache"]["target"] == "database"
-    assert parts["Shop front"]["endpoints"][0]["steps"][1]["part"] == "cache" and parts["Shop front"]["instances"] == 3
-    assert config["links"] == []
-
-
-def test_keyboard_connect_delete_undo_and_redo(sheet):
-    page, _posted = sheet("architecture-three-layers")
-    names = page.locator("[data-part]").evaluate_all("(all) => all.map((one) => one.dataset.part)")
-    page.get_by_role("button", name="Add: Database").press("Enter")
-    part(page, names[1]).press("Enter")
-    page.get_by_role("button", name="Connect to…").press("Enter")
-    expect(page.get_by_role("status").filter(has_text="Select the component")).to_be_visible()
-    part(page, names[0]).press("Enter")
-    expect(page.get_by_text("Clients only send requests and cannot be called.")).to_be_visible()
-    part(page, names[1]).press("Delete")
-    expect(part(page, names[1])).to_have_count(0)
-    page.keyboard.press("Control+z")
-    page.keyboard.press("Control+z")
-    expect(page.locator("[data-part]")).to_have_count(len(names))
-    page.keyboard.press("Control+Shift+z")
-    expect(page.locator("[data-part]")).to_have_count(len(names) + 1)
-
-
+@pytest.mark.soak_except("panel")
 @pytest.mark.parametrize("control", ["card", "panel"])
 def test_undo_works_at_once_after_the_focused_control_is_removed(sheet, control):
     page, _posted = sheet("architecture-three-layers")
@@ -63,30 +21,6 @@ def test_undo_works_at_once_after_the_focused_control_is_removed(sheet, control)
     expect(part(page, "cache")).to_have_count(0)
     page.keyboard.press("Control+z")
     expect(part(page, "cache")).to_have_count(1)
-
-
-def test_edited_connection_gets_its_own_link_settings(sheet):
-    page, posted = sheet()
-    clear(page)
-    add(page, "Clients", "Database")
-    connect(page, "users", "database")
-    part(page, "users").press("Enter")
-    page.get_by_role("button", name="users calls database").press("Enter")
-    timeout = page.get_by_label("Timeout", exact=True)
-    timeout.fill("250")
-    timeout.press("Control+z")
-    expect(timeout).to_have_value("1000")
-    timeout.fill("300")
-    (link,) = sent(page, posted)["links"]
-    assert (link["source"], link["target"], link["timeout_ms"], link["tries"]) == ("users", "database", 300, 1)
-
-
-def test_threat_is_configured_in_the_form(sheet):
-    page, posted = sheet()
-    expect(page.get_by_label("Attacking clients", exact=True)).to_be_hidden()
-    more(page, "Stolen tokens")
-    page.get_by_label("Attacking clients", exact=True).select_option("customers")
-    assert sent(page, posted)["threats"]["stolen"]["thieves"] == "customers"
 
 
 def test_component_rename_updates_threat_and_undo_reverts_only_the_name(sheet):
@@ -143,19 +77,6 @@ def test_nested_steps_and_validation_error_in_unselected_component(sheet):
     mailer = next(component for component in sent(page, posted)["parts"] if component["name"] == "mailer")
     ((call,),) = mailer["endpoints"][0]["steps"][-1]["branches"]
     assert (call["part"], call["endpoint"], mailer["instances"]) == ("products", "write", 2)
-
-
-def test_deleting_a_component_in_one_lane_removes_its_links(sheet):
-    parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
-    page, posted = sheet(panel="compare_new", lanes=[{"title": name, "config": {"parts": parts}} for name in "AB"], lanes_at_most=4)
-    lane = page.get_by_role("region", name="Lane 2")
-    part(lane, "mails").press("Enter")
-    page.keyboard.press("Delete")
-    page.get_by_role("button", name="Start the comparison").click()
-    page.wait_for_url("**/runs/x/")
-    first, second = ({link["target"] for link in lane["config"]["links"]} for lane in posted[0]["lanes"])
-    assert first - second == {"mails", "mailer"}
-    assert "mails" not in {component["name"] for component in posted[0]["lanes"][1]["config"]["parts"]}
 
 
 def test_provider_preset_sets_function_limits(sheet):

@@ -144,6 +144,7 @@ def test_playback_asks_for_frames_only_while_it_plays_in_view(page: Page, result
     assert page.evaluate(COUNT_FRAMES) == 0
 
 
+@pytest.mark.soak
 def test_fifty_pools_scroll_inside_the_table_on_a_phone(page: Page, result: dict) -> None:
     page.set_viewport_size({"width": 320, "height": 844})
     (row,) = result["rows"]

@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from simulator.importers.proxies.edits.versions import Version
+from tests.front.blank_page import open_blank
 from tests.front.editor_page import FILES, LOG, MAIN, EditorPage, drop
 from tests.front.module_calls import ASK
 from tests.front.site import ROOT
@@ -24,7 +25,7 @@ SORT = """async (given) => {
 
 @pytest.fixture
 def blank(page, site):
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     return page
 
 

@@ -52,6 +52,7 @@ def test_the_first_readable_text_is_the_original(page, editor):
     assert editor.answer("open")["files"] == {"nginx.conf": "a;\nb;"}
 
 
+@pytest.mark.soak_except("error1")
 @pytest.mark.parametrize("error", [None, {"message": "Busy.", "field": "", "status": 503}])
 def test_typing_before_the_first_answer_keeps_the_original(page, editor, error):
     paste(page, SHOP)
@@ -83,6 +84,7 @@ def test_a_syntax_error_waits_for_a_pause_and_dims_the_table(page, editor):
     expect(page.locator(".is-error, .edit-results.is-stale")).to_have_count(0)
 
 
+@pytest.mark.soak_except("keys")
 @pytest.mark.parametrize("undo", ["button", "keys"])
 def test_apply_changes_two_files_in_one_step(page, editor, undo):
     editor.start(FILES, {"notes": [make_note()]})
@@ -108,6 +110,7 @@ def test_an_outdated_remedy_does_not_overwrite_typing(page, editor):
     assert editor.answer_edit()["sites/shop.conf"] == SHOP + "# mine"
 
 
+@pytest.mark.soak_except("2-End")
 @pytest.mark.parametrize(("line", "key"), [(2, "End"), (3, "Home"), (1, "End")])
 def test_typing_beside_a_note_changes_nothing_else(page, editor, line, key):
     lines = ["a;", "b;", "c;", "d;"]

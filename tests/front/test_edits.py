@@ -29,6 +29,7 @@ WHOLE = """async () => {
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("raft")
 @pytest.mark.parametrize("system", RUNS)
 def test_state_at_window_end_matches_next_keyframe(page, site, system):
     document = parse({"format": "distviz-scenario/1", "system": system, "duration_s": 1, "config": RUNS[system]})

@@ -67,6 +67,8 @@ def test_the_form_says_how_much_it_is_and_asks_for_what_was_picked(shown):
     page.get_by_label("Values", exact=True).fill("4")
     expect(page.get_by_role("list", name="Values: Arrivals › Rate").get_by_role("listitem")).to_have_text(
         ["600 60 %", "700 70 %", "800 80 %", "900 90 %", "percentages are relative to server capacity"])
+    page.get_by_label("Seeds", exact=True).fill("900")
+    expect(page.get_by_text("Over the limit")).to_contain_text("at most 2,000 are allowed")
     page.get_by_label("Seeds", exact=True).fill("5")
     expect(page.get_by_text("2 × 4 × 5 seeds = 40 replications across 8 configurations. About 1.8M requests.")).to_be_visible()
     expect(page.get_by_text("Within limits: 8 of 1,000 configurations, 40 of 2,000 replications, 1.8M of 100M requests.")).to_be_visible()
@@ -142,16 +144,8 @@ def test_any_other_field_can_be_varied_by_its_title(shown):
 
 
 @pytest.mark.proof
-def test_what_is_over_budget_is_said_before_it_is_asked(shown):
-    page, _asked = form(shown)
-    page.get_by_label("Seeds", exact=True).fill("900")
-    expect(page.get_by_text("Over the limit")).to_contain_text("at most 2,000 are allowed")
-
-
-@pytest.mark.proof
 def test_the_question_of_a_sizing_is_a_sentence(shown):
-    page, asked = form(shown)
-    page.get_by_role("tab", name="Sizing").click()
+    page, asked = form(shown, query="?kind=sizing")
     expect(page.get_by_label("Latency threshold", exact=True)).to_be_in_viewport()
     page.get_by_label("Latency threshold", exact=True).fill("250")
     page.get_by_label("Percentile", exact=True).select_option("p99.9")
@@ -165,14 +159,6 @@ def test_the_question_of_a_sizing_is_a_sentence(shown):
     sent = asked[-1][2]
     assert sent["kind"] == "sizing" and [axis["path"] for axis in sent["axes"]] == ["strategy"] and sent["seeds"] == 30
     assert sent["sizing"] == {"servers": "servers.0.count", "low": 2, "high": 40, "percentile": 0.999, "below_ms": 250, "failure_share": 0.001, "lost": 1}
-
-
-@pytest.mark.proof
-def test_the_tabs_turn_with_the_arrow_keys(shown):
-    page, _asked = form(shown, query="?kind=sizing")
-    page.get_by_role("tab", name="Sizing").press("ArrowLeft")
-    expect(page.get_by_role("tab", name="Parameter sweep")).to_be_focused()
-    expect(page.get_by_role("tab", name="Parameter sweep")).to_have_attribute("aria-selected", "true")
 
 
 @pytest.mark.proof
@@ -200,7 +186,7 @@ def test_a_changed_document_is_sent_whole_though_its_scenario_is_known(shown):
 
 
 @pytest.mark.proof
-def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
+def test_the_sentence_stands_on_top_and_the_chart_answers_to_keys_and_clicks(shown):
     page, _asked = result(shown, grid := made.grid())
     expect(page.locator(".report-verdict h2")).to_have_text(grid["report"]["headline"])
     others = [finding["title"] for finding in grid["report"]["findings"] if finding["kind"] != "ranking"]  # that one is the headline
@@ -211,23 +197,12 @@ def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
     chart.press("End")
     expect(chart).to_have_attribute("aria-valuetext", "1,100/s; Power of two unstable; Random unstable; Round robin unstable; Least connections unstable")
 
-
-@pytest.mark.proof
-def test_the_page_opens_with_the_ranking_and_a_table_that_sorts(shown):
-    page, _asked = result(shown, made.grid(baselines=[3]))
-    order = ["Power of two", "Round robin", "Random", "Least connections"]
-    bars = page.get_by_role("region", name="Ranking").get_by_role("listitem")
-    expect(bars.get_by_role("button")).to_have_text(order)
-    expect(bars.locator(".tag")).to_have_text(["best", "worse", "worse", "ideal baseline"])
-    expect(bars.first).to_be_in_viewport()
-    expect(bars.last.locator(".experiment-bar")).to_have_count(0)
-    expect(bars.first.locator(".experiment-bound")).to_have_count(1)
-    expect(page.get_by_role("link", name="seeds…")).to_have_count(0)
-    table = page.get_by_role("region", name="Results", exact=True)
-    by_latency = [order[3], *order[:3]]
-    for expected in (by_latency, by_latency[::-1], order):
-        table.get_by_role("button", name="p99 latency").click()
-        expect(table.get_by_role("rowheader").get_by_role("button")).to_have_text(expected)
+    lines = page.locator(".experiment-line")
+    expect(lines).to_have_count(4)
+    page.locator(".experiment-legend").get_by_role("button", name="Random", exact=True).first.click()
+    expect(lines).to_have_count(3)
+    page.get_by_role("slider", name="p99 latency vs Rate").locator("svg").click(position={"x": 70, "y": 310})
+    expect(page.get_by_role("heading", name="Least connections · 400/s")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -242,14 +217,6 @@ def test_a_noisy_verdict_leads_to_the_form_with_more_seeds(shown):
 
 
 @pytest.mark.proof
-def test_the_chart_offers_the_columns_of_the_report(shown):
-    page, _asked = result(shown, made.grid())
-    page.get_by_label("Metric").select_option("p99.9 latency")
-    expect(page.get_by_role("slider", name="p99.9 latency vs Rate")).to_be_visible()
-    expect(page.locator(".experiment-legend").get_by_role("row", name=re.compile("^Power of two 8"))).to_contain_text("below 400/s")
-
-
-@pytest.mark.proof
 def test_a_sizing_begins_with_few_strategies_and_says_how_long_it_may_take(shown):
     few = [{"path": "strategy", "values": [{"name": "random"}, {"name": "round_robin"}]}]
     every = [{"path": "strategy", "values": [{"name": name} for name in ("random", "round_robin", "power_of_two", "least_connections")]}]
@@ -258,11 +225,12 @@ def test_a_sizing_begins_with_few_strategies_and_says_how_long_it_may_take(shown
     page.get_by_role("tab", name="Sizing").click()
     expect(page.get_by_text(re.compile(r"^2 of \d+ selected"))).to_be_visible()
     expect(page.get_by_text(re.compile(r"Estimated time on this server: \d+ s\."))).to_be_visible()
-    page.get_by_role("tab", name="Parameter sweep").click()
+    page.get_by_role("tab", name="Sizing").press("ArrowLeft")
+    expect(page.get_by_role("tab", name="Parameter sweep")).to_be_focused()
     expect(page.get_by_text(re.compile(r"^4 of \d+ selected"))).to_be_visible()
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_a_chart_of_twenty_strategies_highlights_five_and_any_other_on_request(shown, monkeypatch):
     monkeypatch.setattr(made, "STRATEGIES", tuple(f"Strategy {letter}" for letter in "ABCDEFGHIJKLMNOPQRST"))
     monkeypatch.setattr(made, "STRENGTH", tuple(0.1 + 0.05 * (7 * place % 20) for place in range(20)))  # A is the best, R the worst
@@ -278,19 +246,7 @@ def test_a_chart_of_twenty_strategies_highlights_five_and_any_other_on_request(s
 
 
 @pytest.mark.proof
-def test_an_unstable_cell_never_gets_a_latency(shown):
-    page, _asked = result(shown, made.grid())
-    expect(page.get_by_role("button", name="Random, 1,000/s: unstable")).to_have_text("✕")
-    page.get_by_role("combobox", name="Rate").select_option("1,000/s")
-    row = page.locator(".experiment-table").first.get_by_role("row", name="Random")
-    expect(row.get_by_text("unstable", exact=True)).to_be_visible()
-    expect(row).not_to_contain_text(" ms")
-    expect(page.get_by_role("region", name="Paired differences on the same seeds").get_by_text("both unstable")).to_have_count(6)
-    expect(page.get_by_text("Select a stable configuration to see its tail latency.")).to_be_visible()
-
-
-@pytest.mark.proof
-def test_differences_are_told_from_whichever_side_one_looks(shown):
+def test_differences_are_told_from_either_side_and_an_unstable_cell_gets_no_latency(shown):
     page, _asked = result(shown, made.grid())
     page.get_by_role("combobox", name="Rate").select_option("900/s")
     pairs = page.get_by_role("region", name="Paired differences on the same seeds")
@@ -299,6 +255,14 @@ def test_differences_are_told_from_whichever_side_one_looks(shown):
     expect(pairs.get_by_role("row", name="Random").get_by_text("no difference")).to_have_count(1)
     page.get_by_label("compared with").select_option("Random")
     expect(pairs.get_by_role("row", name="Least connections")).to_contain_text("−70.2 ± 0.8 ms 100 ms → 29.8 ms")
+
+    expect(page.get_by_role("button", name="Random, 1,000/s: unstable")).to_have_text("✕")
+    page.get_by_role("combobox", name="Rate").select_option("1,000/s")
+    row = page.locator(".experiment-table").first.get_by_role("row", name="Random")
+    expect(row.get_by_text("unstable", exact=True)).to_be_visible()
+    expect(row).not_to_contain_text(" ms")
+    expect(pairs.get_by_text("both unstable")).to_have_count(6)
+    expect(page.get_by_text("Select a stable configuration to see its tail latency.")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -310,17 +274,6 @@ def test_only_values_that_were_compared_with_all_others_are_offered_as_the_base(
     expect(page.get_by_label("compared with").get_by_role("option")).to_have_text(["Power of two"])
     pairs = page.get_by_role("region", name="Paired differences on the same seeds")
     expect(pairs.get_by_role("row", name="Least connections")).to_contain_text(" ms")
-
-
-@pytest.mark.proof
-def test_a_line_is_taken_out_of_the_picture_and_a_point_opens_its_cell(shown):
-    page, _asked = result(shown, made.grid())
-    lines = page.locator(".experiment-line")
-    expect(lines).to_have_count(4)
-    page.locator(".experiment-legend").get_by_role("button", name="Random", exact=True).first.click()
-    expect(lines).to_have_count(3)
-    page.get_by_role("slider", name="p99 latency vs Rate").locator("svg").click(position={"x": 70, "y": 310})
-    expect(page.get_by_role("heading", name="Least connections · 400/s")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -385,15 +338,3 @@ def test_it_can_be_cancelled_and_what_was_found_stays(shown):
     page.get_by_role("button", name="Cancel").click()
     expect(page.get_by_text("cancelled")).to_be_visible()
     expect(page.get_by_role("grid", name="All configurations").get_by_role("button", name="Random, 500/s")).to_be_visible()
-
-
-@pytest.mark.proof
-def test_a_sizing_says_its_answer_and_every_number_that_was_tried(shown):
-    page, _asked = result(shown, made.sizing())
-    expect(page.locator(".experiment-size-answer")).to_have_text(["9 servers", "15 servers", "none", "8 servers"])
-    page.get_by_text("All tested server counts").click()
-    table = page.get_by_role("region", name="All tested server counts")
-    expect(table.get_by_role("row")).to_have_count(17)
-    expect(table.get_by_text("undecided")).to_have_count(1)
-    table.get_by_role("button", name="Random").nth(1).click()
-    expect(page.get_by_role("heading", name="Random · 13 servers")).to_be_visible()

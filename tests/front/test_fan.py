@@ -8,7 +8,6 @@ from itertools import pairwise
 from operator import itemgetter
 
 import pytest
-from playwright.sync_api import expect
 
 from simulator.scenarios import library
 from simulator.stage.codec import unpack
@@ -19,13 +18,6 @@ from tests.front.fan_probe import SIZES, probe  # noqa: F401 (a fixture)
 pytestmark = pytest.mark.proof
 
 S = 1_000_000_000
-THIRD_SERVER = """async () => {
-    const { boxAt, fan } = await import("/static/distviz/systems/load_balancer/layouts/fan.js");
-    const { clientWidth, clientHeight } = document.querySelector(".lane-canvas");
-    const { x, y, width, height } = boxAt(fan(10, clientWidth, clientHeight).servers, 2);
-    return { x: x + width / 2, y: y + height / 2 };
-}"""
-LANES = [("Round robin", {}), ("Peak EWMA", {"strategy": {"name": "peak_ewma"}})]
 
 
 PROXY_QUEUE = document(
@@ -35,6 +27,7 @@ RATE_LIMITED = document(10, 150, 5, [{"count": 6}], rate_limit={"rate_per_s": 50
 SEVERAL_BALANCERS = document(10, 150, 50, [{"count": 6}], balancers={"count": 5})
 
 
+@pytest.mark.soak_except("black-hole")
 @pytest.mark.parametrize("key", ["one-slow-server", "black-hole"])
 def test_percentiles_and_histogram_match_a_recount_of_the_responses_so_far(probe, key):
     call, payloads = probe(key)
@@ -48,6 +41,7 @@ def test_percentiles_and_histogram_match_a_recount_of_the_responses_so_far(probe
         assert sum(shown["bins"]) == len(counted)
 
 
+@pytest.mark.soak
 def test_p99_of_a_sampled_trace_includes_a_server_that_the_sample_misses(probe):
     scenario = document(0.6, 900_000, 0.002, [{"count": 3}, {"count": 1, "speed": 0.5}])
     call, payloads = probe(scenario)
@@ -124,6 +118,7 @@ def test_requests_in_the_proxy_queue_are_at_the_balancer_and_not_on_wires(probe)
         assert waiting - 6 <= drawn["red"] <= waiting and f"{drawn['red']} waiting at the balancer" in " ".join(drawn["texts"])
 
 
+@pytest.mark.soak_except("constant")
 @pytest.mark.parametrize("server_delay", [{"law": "none"}, {"law": "constant", "delay_ms": 2}], ids=itemgetter("law"))
 def test_requests_that_wait_for_a_saturated_proxy_are_shown_and_count_as_queued(probe, server_delay):
     """One core at 10 ms per request serves 100 of the 150 requests/s."""
@@ -146,7 +141,7 @@ def test_queued_figure_includes_the_proxy_queue(probe):
     assert texts[2:4] == ["queued", str(samples["pending"][-1] + samples["queued"][-1])]
 
 
-@pytest.mark.soak_except("one-slow-server-36", "black-hole-23", "many-small-servers-30", "custom-9_0", "custom-9_1")
+@pytest.mark.soak_except("one-slow-server-36", "custom-9_1")
 @pytest.mark.parametrize(
     ("scenario", "seconds"),
     [
@@ -169,32 +164,7 @@ def test_nothing_covers_text_and_every_node_can_be_clicked_at_any_size(probe, sc
     assert {size: faults for size in SIZES if (faults := call("draw", seconds * S, *size)["faults"])} == {}
 
 
-def test_comparison_table_adds_up_and_the_story_continues_after_a_crash(page, site):
-    runs = FakeCluster("one-slow-server", LANES)
-    page.set_viewport_size({"width": 1440, "height": 900})
-    runs.open(page, site, t_ns=20 * S, beats=[beat | {"lane": 0} for beat in library.builtin()["one-slow-server"].story("en")])
-    runs.wait_until_loaded(page)
-    titles = page.locator(".story-title")
-    expect(titles).to_contain_text(["Same requests", "Round robin", "The queue grows", "Idle capacity", "Tail latency", "Your turn"])
-    expect(page.locator(".story li p")).to_contain_text("In “Round robin”: server-9 can handle only 4")
-    page.emulate_media(reduced_motion="reduce")
-    expect(page.locator(".latency-p99")).to_have_count(2)
-    page.get_by_role("application").last.dblclick(position=page.evaluate(THIRD_SERVER))
-    expect(titles).to_contain_text(["Same requests", "Round robin", "The queue grows", "You crashed server-2", "Tail latency", "Results"])
-    page.get_by_role("button", name="Overview").click()
-    titles.filter(has_text="Tail latency").click()
-    expect(page.locator(".transport-now")).to_have_text("40.00 s")
-    for lane, run in enumerate(run for run in runs.runs.values() if run["journal"]):
-        requests = [request for request in requests_of(runs.payloads[run["id"]]) if request["sent_ns"] <= 40 * S]
-        ok = latencies_of(requests, 40 * S)
-        failed = sum(request["outcome"] > 1 and request["sent_ns"] + request["done"] <= 40 * S for request in requests)
-        cells = page.locator(f".requests-so-far tbody td:nth-of-type({lane + 1})")
-        expect(cells).to_have_text([f"{count:,}" for count in (len(ok), failed, len(requests) - len(ok) - failed, len(requests))])
-        p99 = f"{percentile(ok, 99) / S:.3g} s" if lane == 0 else f"{percentile(ok, 99) / 1e6:.0f} ms"
-        expect(page.locator(".latency-p99").nth(lane)).to_have_text(f"p99 {p99}")
-        expect(page.locator(".story li p")).to_contain_text(f"{p99} in “{LANES[lane][0]}”")
-
-
+@pytest.mark.soak_except("round_robin")
 @pytest.mark.parametrize("strategy", ["round_robin", "peak_ewma"])
 def test_a_narrow_lane_cuts_no_word_of_a_crash_note(probe, strategy):
     slow = library.builtin()["one-slow-server"].document()

@@ -37,6 +37,7 @@ def test_a_row_or_a_cell_selects_its_fix_and_the_address_restores_it(page: Page,
     expect(heading).to_have_text("Fix A: what to change")
 
 
+@pytest.mark.soak_except("clicks0-wanted0", "clicks3-wanted3")
 @pytest.mark.parametrize(
     ("clicks", "wanted"),
     [
@@ -117,8 +118,7 @@ def test_a_viewer_who_cannot_create_gets_nothing_that_would_be_refused(page: Pag
     expect(page.locator(".stress-tabs").or_(find_button(page, "Find a fix"))).to_have_count(0)
 
 
-@pytest.mark.parametrize("name", ["Find a fix", "Fixes"])
-@pytest.mark.parametrize("existing", [None, "/experiments/2/"])
+@pytest.mark.parametrize(("name", "existing"), [("Find a fix", None), ("Fixes", "/experiments/2/")])
 def test_a_stress_test_starts_a_search_unless_there_is_one_by_now(page: Page, site: Site, name: str, existing: str | None) -> None:
     test = stress_results.describe(replace(stress_results.FINISHED, passed=False))
     site.answer(f"{stress_results.API}1/", lambda _: told(test | {"counterpart": existing}))

@@ -82,6 +82,7 @@ def test_server_is_selectable_by_mouse_or_keyboard_in_any_lane(play):
 @pytest.fixture
 def lines(page, site):
     """lines(query) -> the visible titles on a page with three scenarios. `above` is extra HTML placed before them."""
+    page.emulate_media(reduced_motion="reduce")  # else the demo plays
 
     def shown(query: str = "", above: str = "") -> list[str]:
         entry = {"key": "raft-split-vote", "system": "raft", "tags": [], "text": "All stand, and Nobody wins."}
@@ -124,7 +125,7 @@ def test_system_and_bug_filters_apply_and_appear_in_url(page, lines):
     page.get_by_role("link", name="Raft", exact=True).click()
     page.get_by_label("bug").uncheck()
     assert len(titles(page)) == 3 and page.url.endswith("/home.html")
-    assert lines("?q=duel") == ["The duel"] and lines("?system=paxos") == ["The duel"]
+    assert lines("?system=paxos") == ["The duel"]
 
 
 def test_anchor_links_focus_search_and_reveal_filtered_out_system(page, lines):

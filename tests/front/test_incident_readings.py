@@ -72,6 +72,7 @@ def pipeline(attack_per_s: int) -> dict:
     )
 
 
+@pytest.mark.soak_except("200")
 @pytest.mark.parametrize("attack_per_s", [0, 200])
 def test_a_queue_drains_and_demands_at_the_rate_of_all_its_messages(page, site, attack_per_s):
     load(page, site, recorded(pipeline(attack_per_s)))

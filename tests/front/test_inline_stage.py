@@ -1,14 +1,12 @@
 """A stage in a notebook's output plays, waits while it is off screen, and leaves the page around it alone."""
 
 import re
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from playwright.sync_api import expect
 
 import distviz
 from tests.conftest import PATIENCE_MS
-from tests.python_api.example_notebooks import executed
 
 pytestmark = pytest.mark.proof
 
@@ -21,9 +19,8 @@ def show(page, html):
     page.set_content(f"<!doctype html>{html}")
 
 
-def test_executed_output_plays_inline(browser):
-    with ThreadPoolExecutor(1) as thread:  # Playwright's event loop occupies this one
-        output = thread.submit(executed, "custom_protocol", "stage").result()["stage"]["text/html"]
+def test_output_plays_inline(browser):
+    output = distviz.simulate("paxos-lost-disk")._repr_html_()
     with browser.new_context(viewport={"width": 1200, "height": 900}, offline=True, reduced_motion="no-preference") as context:
         context.set_default_timeout(PATIENCE_MS)
         page, errors = context.new_page(), []
@@ -43,7 +40,7 @@ def test_executed_output_plays_inline(browser):
         assert first.locator(".transport-now").text_content() == hidden_at
 
         second.locator(".timeline-flag:not(.of-history)").first.click()
-        expect(second.locator(".why-step.rule")).to_contain_text("storage-0")
+        expect(second.locator(".why-slice")).to_contain_text("acceptor-")
         page.keyboard.press("Escape")
         second.get_by_role("tab", name="Log", exact=True).click()
         top = page.evaluate("scrollBy(0, -600), scrollY")

@@ -30,25 +30,20 @@ def answer(operations):
     return {"object": "register", "verdicts": rows, "anomalies": {"stale": [], "lost": [], "duplicated": []}}
 
 
-def test_verdicts_and_operations_are_in_view_together(page, site):
+def test_current_operation_stays_in_view_in_a_smaller_window_and_beside_the_verdicts(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
-    FakeCluster("raft-stale-read").open(page, site, t_ns=1_000_000_000)
+    FakeCluster("raft-stale-read").open(page, site, t_ns=3_000_000_000)
     site.answer("/api/runs/[^/]+/verdicts/", lambda _asked: told(answer([0, 1, 2])))
     page.get_by_role("tab", name="History").click()
+    current = page.locator(".history-rows tr[aria-current]")
+    for height in (900, 640, 900):
+        page.set_viewport_size({"width": 1440, "height": height})
+        expect(current).to_be_in_viewport(ratio=WHOLE)
+
     page.get_by_role("button", name="Check this history").click()
     expect(page.get_by_role("region", name="Verdict for each consistency model")).to_be_in_viewport()
-    expect(page.locator(".history-rows tr[aria-current]")).to_be_in_viewport(ratio=WHOLE)
+    expect(current).to_be_in_viewport(ratio=WHOLE)
     page.get_by_role("button", name="Linearizable: Counterexample (3)").click()
     expect(page.locator(".verdict-part").get_by_role("listitem")).to_have_count(3)
     expect(page.locator(".verdict-part")).to_be_in_viewport(ratio=1)
     expect(page.locator(".history-rows")).to_be_in_viewport(ratio=1)
-
-
-def test_current_operation_stays_visible_when_window_shrinks(page, site):
-    page.set_viewport_size({"width": 1440, "height": 900})
-    FakeCluster("raft-stale-read").open(page, site, t_ns=3_000_000_000)
-    page.get_by_role("tab", name="History").click()
-    current = page.locator(".history-rows tr[aria-current]")
-    expect(current).to_be_in_viewport(ratio=WHOLE)
-    page.set_viewport_size({"width": 1440, "height": 640})
-    expect(current).to_be_in_viewport(ratio=WHOLE)

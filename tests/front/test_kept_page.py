@@ -18,7 +18,7 @@ CHANGES = {
 }
 
 
-@pytest.mark.quick_rows("socket route")
+@pytest.mark.soak_except("socket route")
 @pytest.mark.parametrize("name", CHANGES)
 def test_a_change_that_survives_navigation_ends_with_its_test(kept, name):
     change, is_changed = CHANGES[name]

@@ -17,6 +17,7 @@ PHONE = {"width": 390, "height": 844}
 @pytest.fixture
 def lead(page, site):
     """lead(...) -> a FakeLesson on whose stage "Follow me" has been clicked."""
+    page.emulate_media(reduced_motion="reduce")  # else it plays on after an action
 
     def press(**options):
         fake = FakeLesson(**options)
@@ -44,7 +45,7 @@ def stands_at(page, at_s):
 
 
 @pytest.mark.proof
-def test_starting_a_lesson_shows_code_and_shares_the_run(page, lead):
+def test_starting_a_lesson_shares_the_run_and_shows_its_code_accessibly(page, lead):
     fake = lead()
     dialog = page.get_by_role("dialog", name="Follow me")
     expect(dialog.get_by_text("K7P 2QX")).to_be_visible()
@@ -52,6 +53,10 @@ def test_starting_a_lesson_shows_code_and_shares_the_run(page, lead):
     assert fake.patched == ["unlisted"]
     shown = fake.asked_for(do="lead")[0]["shown"]
     assert (shown["t_ns"], shown["playing"], shown["tab"]) == (2 * S, False, "topology")
+
+    assert list(barriers(page, {"include": [["dialog"]]})) == []
+    dialog.get_by_role("button", name="Close").click()
+    assert list(barriers(page, {"include": [[".lesson-strip"]]})) == []
 
 
 @pytest.mark.proof
@@ -69,6 +74,7 @@ def test_public_run_keeps_its_visibility(page, lead):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("False")
 @pytest.mark.parametrize("yes", [False, True])
 def test_sharing_private_recording_needs_confirmation(page, lead, yes):
     page.once("dialog", lambda dialog: dialog.accept() if yes else dialog.dismiss())
@@ -98,7 +104,7 @@ def test_ending_lesson_offers_to_make_runs_and_branches_private(page, lead):
 
 
 @pytest.mark.proof
-def test_follower_stays_synced_while_inspecting(page, follow):
+def test_follower_stays_synced_while_inspecting_and_joins_playback(page, follow):
     page.get_by_role("application").focus()
     page.keyboard.press("n")
     page.get_by_role("tab", name="Charts").click()
@@ -108,15 +114,21 @@ def test_follower_stays_synced_while_inspecting(page, follow):
     follow.tell(t_ns=7 * S, tab="log")
     expect(page.get_by_role("tab", name="Log", exact=True)).to_have_attribute("aria-selected", "true")
 
+    follow.tell(t_ns=8 * S, playing=True, speed=0.001)
+    expect(page.get_by_role("button", name="Pause")).to_be_visible()
+    expect(page.get_by_role("combobox", name="Speed")).to_have_value("0.001")
+    assert 8 <= float(page.get_by_role("slider", name="Time").get_attribute("aria-valuenow")) < 8.2
+
 
 @pytest.mark.proof
-@pytest.mark.soak_except("Space")
+@pytest.mark.soak_except("ArrowRight")
 @pytest.mark.parametrize("take", ["ArrowRight", "Space", "]"])
 def test_playback_keys_detach_follower_until_rejoin(page, follow, take):
     page.get_by_role("application").focus()
     page.keyboard.press(take)
     strip = page.locator(".lesson-strip")
     expect(strip).to_contain_text("You are exploring on your own")
+    assert list(barriers(page, {"include": [[".lesson-strip"]]})) == []
     follow.tell(t_ns=9 * S)
     page.reload()
     expect(strip).to_contain_text("You are exploring on your own")
@@ -124,14 +136,6 @@ def test_playback_keys_detach_follower_until_rejoin(page, follow, take):
     follow.tell(t_ns=11 * S)
     page.get_by_role("button", name="Rejoin the teacher").click()
     stands_at(page, 11)
-
-
-@pytest.mark.proof
-def test_follower_joins_playback_in_progress(page, follow):
-    follow.tell(t_ns=8 * S, playing=True, speed=0.001)
-    expect(page.get_by_role("button", name="Pause")).to_be_visible()
-    expect(page.get_by_role("combobox", name="Speed")).to_have_value("0.001")
-    assert 8 <= float(page.get_by_role("slider", name="Time").get_attribute("aria-valuenow")) < 8.2
 
 
 @pytest.mark.proof
@@ -154,20 +158,3 @@ def test_status_bar_is_one_line_on_mobile(page, follow):
     expect(page.get_by_role("button", name="Rejoin the teacher")).to_be_visible()
     assert strip.bounding_box()["height"] <= 36
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
-
-
-@pytest.mark.proof
-def test_teacher_ui_has_no_accessibility_violations(page, lead):
-    lead()
-    dialog = page.get_by_role("dialog", name="Follow me")
-    expect(dialog).to_be_visible()
-    assert list(barriers(page, {"include": [["dialog"]]})) == []
-    dialog.get_by_role("button", name="Close").click()
-    assert list(barriers(page, {"include": [[".lesson-strip"]]})) == []
-
-
-@pytest.mark.proof
-def test_follower_ui_has_no_accessibility_violations(page, follow):
-    page.get_by_role("button", name="Go to the start").click()
-    expect(page.get_by_role("button", name="Rejoin the teacher")).to_be_visible()
-    assert list(barriers(page, {"include": [[".lesson-strip"]]})) == []

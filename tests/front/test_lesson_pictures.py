@@ -84,7 +84,7 @@ def test_markup_stays_text(styled: Page) -> None:
         assert styled.locator("b").count() == 0 and "<b>x</b>" in "".join(styled.locator("text").all_text_contents()), kind
 
 
-@pytest.mark.parametrize(("width", "word"), [(330, "write"), *(pytest.param(*case, marks=pytest.mark.proof) for case in MORE_LAYOUTS)])
+@pytest.mark.parametrize(("width", "word"), [(330, "write"), *(pytest.param(*case, marks=pytest.mark.soak) for case in MORE_LAYOUTS)])
 def test_nothing_is_covered_or_cut_off(styled: Page, width: int, word: str) -> None:
     found = {kind: frames(styled, scene, [110, 610, 1000], width=width) for kind, scene in scenes(word).items()}
     assert [(kind, frame["flaws"]) for kind, shown in found.items() for frame in shown if frame["flaws"]] == []
@@ -138,7 +138,7 @@ def test_strategies_keep_their_colours_and_series_differ() -> None:
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("basics", "replication")
+@pytest.mark.soak_except("basics")
 @pytest.mark.parametrize("chapter", library.lesson_keys())
 def test_no_text_of_a_builtin_lesson_is_covered_or_cut_off(styled: Page, chapter: str) -> None:
     runs, flaws = cache(RunData), set()

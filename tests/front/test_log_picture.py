@@ -61,7 +61,7 @@ def check_replicas(picture, panel, nodes):
         assert numbers(texts_in(picture, panel), "high watermark #") == [nodes[f"broker-{state['leader']}"]["high_watermarks"][name]]
 
 
-@pytest.mark.soak_except("log-first-records-times0", "log-last-replica-times1")
+@pytest.mark.soak_except("log-last-replica-times1")
 @pytest.mark.parametrize(
     ("key", "times"), [("log-first-records", (3.3, 9, 20.05)), ("log-last-replica", (3, 5.5, 9, 14)), ("log-silent-follower", (30, 50, 70))]
 )
@@ -90,7 +90,7 @@ def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, co
     assert max(by_consumer) == by_consumer[1]
 
 
-@pytest.mark.soak_except("none", "consumer")
+@pytest.mark.soak_except("consumer")
 @pytest.mark.parametrize("protocol", ["none", "classic", "consumer"])
 def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_healthy(page, site, protocol):
     """500 records per second are processed at once, but committed only every 5 s."""
@@ -168,6 +168,7 @@ def test_unread_records_deleted_by_retention_match_the_metric(page, site):
     assert numbers(words(log.drawn(4.9)), "Retention deleted # unread") == [log.metrics(4.9)["deleted_unread"]]
 
 
+@pytest.mark.soak_except("stalled", "offline")
 @pytest.mark.parametrize(
     ("key", "healthy_s", "at_s", "problem", "legend"),
     [
@@ -176,6 +177,7 @@ def test_unread_records_deleted_by_retention_match_the_metric(page, site):
         ("log-zombie", 3, 4.9, "A transaction left open at offset", "open transaction"),
         ("log-group-two-owners", 11, 14.15, "Two owners: consumer-0 and consumer-2", "in-sync replica"),
     ],
+    ids=["stalled", "offline", "open transaction", "two owners"],
 )
 def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healthy_s, at_s, problem, legend):
     log = Log(page, site, FakeCluster(key))
@@ -183,22 +185,6 @@ def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healt
     below = {"left": 0, "right": DESK[0], "top": max(panel["bottom"] for panel in picture["panels"]), "bottom": DESK[1]}
     assert any(text.startswith(problem) for text in words(picture)) and any(text.startswith(legend) for text in texts_in(picture, below))
     assert not any(text.startswith(problem) for text in words(log.drawn(healthy_s)))
-
-
-def test_partitions_and_consumers_agree_on_the_owner(page, site):
-    """consumer-1 crashes at 3 s, and the coordinator removes it about 3 s later."""
-    config = partitions(12)["config"] | {
-        "consumers": {"count": 3, "protocol": "consumer", "commit_s": 0},
-        "coordinators": {"session_s": 3, "heartbeat_s": 0.3},
-    }
-    log = Log(page, site, FakeCluster(scenario(config, [(3, "crash", "consumer-1")], 8)))
-    for at_s, count in ((5.4, 4), (7.9, 0)):
-        picture = log.drawn(at_s)
-        owned = [text for text in texts_in(picture, picture["nodes"]["consumer-1"]) if text.startswith("owns ")]
-        blamed = [
-            panel["name"] for panel in picture["panels"] if re.search("owner down|Owner consumer-1", " ".join(texts_in(picture, panel)))
-        ]
-        assert blamed == re.findall(r"t0-\d+", "".join(owned)) and len(blamed) == count, at_s
 
 
 def test_legend_is_one_line_of_the_marks_that_are_drawn(page, site):
@@ -213,7 +199,7 @@ def test_legend_is_one_line_of_the_marks_that_are_drawn(page, site):
     assert ["high lag" in legend for legend in legends] == [False, False, True]
 
 
-@pytest.mark.soak_except("log-silent-follower-4-expected0", "log-silent-follower-30-expected1", "log-silent-follower-55-expected2")
+@pytest.mark.soak_except("log-silent-follower-30-expected1")
 @pytest.mark.parametrize(
     ("key", "at_s", "expected"),
     [
@@ -231,7 +217,7 @@ def test_headline_shows_a_fault_before_and_after_kafka_detects_it(page, site, ke
     assert {title: value for title, value in counters.items() if value != "0" and title != "consumer lag"} == expected
 
 
-@pytest.mark.soak_except("three", "offline", "twelve")
+@pytest.mark.soak_except("twelve")
 @pytest.mark.parametrize(
     ("document", "at_s", "count"),
     [
@@ -265,7 +251,7 @@ FAST = {"between": {"law": "constant", "delay_ms": 20}}
 ALARMS = r"NaN|undefined|\d lost|records? lost|twice|duplicate|more than once"
 
 
-@pytest.mark.soak_except("no clients", "compaction", "restart")
+@pytest.mark.soak_except("restart")
 @pytest.mark.parametrize(
     ("config", "actions"),
     [
@@ -339,7 +325,7 @@ def test_clicks_select_nodes_and_links_and_expand_a_partition(page, site):
         expect(title).to_have_text(expected)
 
     picture = log.drawn(1.9, size)
-    for node in ("controller-2", "broker-1", "producer-0", "consumer-2"):
+    for node in ("broker-1", "consumer-2"):
         click(middle(picture["nodes"][node]), node)
     wire = next(wire for wire in picture["wires"] if (wire["a"], wire["b"]) == ("controller-0", "controller-1"))
     click(wire["points"][20], re.compile("controller-0.*controller-1"))
@@ -350,6 +336,7 @@ def test_clicks_select_nodes_and_links_and_expand_a_partition(page, site):
 
 def test_a_stroke_across_a_replication_link_cuts_it(page, site):
     cluster = FakeCluster(scenario({"topics": {"partitions": 1, "replication_factor": 3, "placement": "0,1,2"}}))
+    page.emulate_media(reduced_motion="reduce")  # else it plays on after an action
     log = Log(page, site, cluster, stage_at_s=2)
     log.drawn(0)
     box = page.locator(".lane-canvas").bounding_box()

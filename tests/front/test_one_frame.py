@@ -10,7 +10,6 @@ from playwright.sync_api import expect
 from simulator.scenarios import library
 from tests.front.fake_cluster import FakeCluster
 from tests.front.frame_quantities import shown, value_of
-from tests.front.scenario_rows import sample_scenarios
 from tests.front.stage_frames import S, Stage
 
 
@@ -152,13 +151,6 @@ def check_quantity(stage, seconds, name, places):
     assert stage.places(name) >= places
 
 
-@pytest.mark.proof
-def test_each_lane_of_a_comparison_of_protocols_has_its_own_values(page, site):
-    stage = Stage(page, site, FakeCluster(PARTITIONED_STORE, [("No loss", {}), ("Loss", {"network": {"loss": 0.2}})]))
-    stage.check([stage.ask("paused", 800_000_000, True), *stage.ask("playing", S // 4, 1, 12)])
-    assert stage.places("divergent") >= {"headline", "inspector", "recount"}
-
-
 def moments(scenario):
     """The start, the end, the times of the first four actions, and some seeded random times between samples."""
     draw = random.Random(scenario.seed)
@@ -166,11 +158,9 @@ def moments(scenario):
     return [0, *actions, *[draw.randrange(scenario.duration_ns) for _ in range(4)], scenario.duration_ns]
 
 
-PROOFS = [*(key for key in MOMENTS if key != "log-group-one-dies"), "mapreduce-two-attempts", "paxos-minority", "store-failover"]
-"""Every other system is represented by its first scenario."""
-
-
-@pytest.mark.parametrize("key", sample_scenarios(*PROOFS))
+@pytest.mark.proof
+@pytest.mark.soak_except("log-first-records", "multi-paxos-leader-crash")
+@pytest.mark.parametrize("key", library.builtin())
 def test_builtin_scenario_frames_are_consistent(page, site, key):
     scenario = library.builtin()[key]
     stage = Stage(page, site, FakeCluster(key))

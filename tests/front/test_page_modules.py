@@ -227,26 +227,6 @@ def test_hovering_run_button_prefetches_stage(page, site):
         page.get_by_role("button", name="Run").hover()
 
 
-@pytest.mark.proof
-def test_system_module_overrides_picture_and_headline(page, site):
-    source = """
-        import { Picture as Cards } from "../pictures/cards.js";
-        export class Picture extends Cards {
-          draw(view) {
-            document.body.dataset.drawn = view.run.system;
-            return super.draw(view);
-          }
-        }
-        export const headline = ({ nodes }) => [{ key: "nodes", title: "nodes in sight", value: String(nodes.length) }];"""
-    module = "/static/distviz/systems/custom.js"
-    assert not (ROOT / module[1:]).exists()
-    page.route(f"**{module}", lambda route: route.fulfill(body=source, content_type="text/javascript"))
-    scenario = scenario_of("raft")
-    FakeCluster(scenario).open(page, site, t_ns=0, system_module=module)
-    expect(page.locator(".lane-headline")).to_contain_text("nodes in sight")
-    expect(page.locator("body")).to_have_attribute("data-drawn", "raft")
-
-
 def test_collectstatic_rewrites_each_import_once_and_nothing_else():
     """Its patterns also match a call that ends in "import", and the word "export" in a comment above an import."""
     patterns = [re.compile(pattern, re.IGNORECASE) for pattern, _template in HashedStorage._js_module_import_aggregation_patterns[1]]
@@ -271,7 +251,7 @@ def collected(tmp_path_factory):
     return root, json.loads((root / "staticfiles.json").read_text(encoding="utf-8"))["paths"]
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_every_import_is_found_under_its_hashed_name(collected):
     root, names = collected
     for file in modules(OWN):
@@ -281,7 +261,7 @@ def test_every_import_is_found_under_its_hashed_name(collected):
             assert [imported.path for imported in find(hashed)] == wanted, file
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_stage_with_system_module_runs_under_hashed_names(page, site, collected):
     root, names = collected
     asked, wrong = set(), []

@@ -105,6 +105,7 @@ def test_a_patch_is_asked_for_with_a_folder_but_without_its_keys_and_logs(page: 
     assert (bodies[0].count(b"content of"), b"content of nginx.conf" in bodies[0]) == (1, True)
 
 
+@pytest.mark.soak_except("2")
 @pytest.mark.parametrize("omitted", [0, 2])
 def test_the_dialog_warns_of_a_patch_that_leaves_out_pools(page: Page, site: Site, omitted: int) -> None:
     site.answer(f"{fix_results.API}1/patch/", lambda _: Answer("--- a/nginx.conf", headers=(("Distviz-Omitted-Pools", str(omitted)),)))
@@ -133,6 +134,7 @@ def test_both_pages_show_the_routes_of_the_selected_cell(page: Page, site: Site)
         expect(table).to_have_count(0)
 
 
+@pytest.mark.soak_except("stress")
 @pytest.mark.parametrize("module", [stress_results, fix_results], ids=["stress", "fix"])
 def test_entering_a_guess_starts_again_with_only_that_number(page: Page, site: Site, module) -> None:
     bodies = record_posts(site, module.API)
@@ -150,6 +152,7 @@ def test_entering_a_guess_starts_again_with_only_that_number(page: Page, site: S
     assert [body["traffic"] for body in bodies] == [{"workers": 4}]
 
 
+@pytest.mark.soak_except("one pool without requests")
 @pytest.mark.parametrize("examples", [(), (RATE,)], ids=["all logged", "one pool without requests"])
 def test_workers_that_a_log_does_not_show_lead_to_its_import(page: Page, site: Site, examples: tuple[Input, ...]) -> None:
     open_page(page, site, describe(replace(FINISHED, **GUESSES | {"inputs": (WORKERS, *examples)})))

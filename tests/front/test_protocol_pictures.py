@@ -44,7 +44,10 @@ def test_abbreviation_check_rejects_cryptic_text(text):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("shares", [pytest.param((), id="then"), pytest.param((0.031, 0.47, 1.09), id="around", marks=pytest.mark.soak)])
+@pytest.mark.soak_except(
+    "paxos-duel-then", "multi-paxos-gap-then", "raft-stale-read-then", "commit-crash-all-voted-yes-then", "store-split-brain-then"
+)
+@pytest.mark.parametrize("shares", [pytest.param((), id="then"), pytest.param((0.031, 0.47, 1.09), id="around")])
 @pytest.mark.parametrize("key", MOMENTS)
 def test_picture_names_the_fault_and_explains_its_marks(page, site, key, shares):
     probe = Probe(page, site, key)
@@ -69,6 +72,7 @@ def test_picture_names_the_fault_and_explains_its_marks(page, site, key, shares)
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("raft-config2")
 @pytest.mark.parametrize(
     ("system", "config"),
     [

@@ -29,6 +29,7 @@ def test_omitted_options_show_their_defaults_and_can_be_set(shown):  # noqa: F81
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("haproxy-nginx")
 @pytest.mark.parametrize(("first", "second"), [("nginx", "envoy"), ("haproxy", "nginx"), ("nginx", "alb")])
 def test_a_preset_replaces_the_one_before(shown, first, second):  # noqa: F811
     system = load_balancer()

@@ -43,27 +43,11 @@ def test_a_queued_branch_is_awaited_and_says_when_it_is_queued_again(page, queue
     expect(page.locator(".branch-chip")).to_contain_text("Crash server-3")
     tell(fake, run, state="queued", segments=3, progress_ns=3 * S)
     expect(page.locator(".results-progress")).to_contain_text("Waiting for a free worker")
-    page.keyboard.press("End")
-    expect(page.locator(".transport-waiting")).to_have_text(QUEUED)
-
-
-def test_the_wait_is_readable_on_a_phone(page, queued):
-    page.set_viewport_size({"width": 390, "height": 844})
-    note = page.locator(".transport-waiting")
-    expect(note).to_be_in_viewport(ratio=1)
-    assert note.evaluate("(note) => note.clientWidth >= note.scrollWidth && note.clientWidth > 100")
-
-
-@pytest.mark.soak_except("1280")
-@pytest.mark.parametrize("width", [1280, 1440])
-def test_the_progress_leaves_room_for_the_title_and_the_branch(page, queued, width):
-    fake, run = queued
-    page.set_viewport_size({"width": width, "height": 900})
-    fake.send(fake.sockets[-1], run["id"], 2)
-    tell(fake, run, segments=3, progress_ns=3 * S)
-    expect(page.locator(".branch-chip")).to_contain_text("Crash server-3")
+    page.set_viewport_size({"width": 1280, "height": 900})
     head, title, back, tabs = (page.locator(part).bounding_box() for part in (".stage-head", "h1", ".branch-chip .button", ".tabs"))
     assert head["height"] < 60 and title["width"] > 150 and back["x"] + back["width"] < tabs["x"]
+    page.keyboard.press("End")
+    expect(page.locator(".transport-waiting")).to_have_text(QUEUED)
 
 
 def test_a_branch_without_workers_is_given_up(page, queued):
@@ -73,7 +57,12 @@ def test_a_branch_without_workers_is_given_up(page, queued):
     expect(page.get_by_text("The branch has not started: no worker is responding").first).to_be_visible()
 
 
-def test_a_branch_that_fails_before_its_first_segment_says_why(page, queued):
+def test_a_phone_shows_the_wait_and_why_the_branch_failed_before_its_first_segment(page, queued):
+    page.set_viewport_size({"width": 390, "height": 844})
+    note = page.locator(".transport-waiting")
+    expect(note).to_be_in_viewport(ratio=1)
+    assert note.evaluate("(note) => note.clientWidth >= note.scrollWidth && note.clientWidth > 100")
+
     tell(*queued, state="failed", error="The disk is full.")
     expect(page.get_by_text("The disk is full.").first).to_be_visible()
-    expect(page.locator(".transport-waiting")).to_have_text("")
+    expect(note).to_have_text("")

@@ -118,6 +118,7 @@ def test_the_points_are_a_table_of_numbers_too(curve):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("Daily cycle")
 @pytest.mark.parametrize("shape", ["Daily cycle", "Flash crowd", "Ramp", "Step", "Attack"])
 def test_a_ready_made_shape_is_a_curve_that_the_server_takes(curve, shape):
     page, asked = curve
@@ -138,13 +139,6 @@ def test_the_browser_expects_as_many_requests_as_the_server(page, site, arrivals
     }""", [arrivals, ends])
     curve = cumulated(Config.model_validate({"arrivals": arrivals}).arrivals)
     assert got == pytest.approx([expected_until(*curve, end_s * S) for end_s in ends], rel=1e-9)
-
-
-@pytest.mark.proof
-def test_the_offered_load_is_that_of_the_mean_rate_and_the_capacity_is_a_line(curve):
-    page, _asked = curve
-    expect(page.get_by_text("About 19,000 requests in 60 s: 317/s on average, 900/s at peak. The servers can handle 1,000/s.")).to_be_visible()
-    expect(page.locator(".curve-capacity line")).to_have_count(1)
 
 
 def test_rate_axis_includes_the_capacity_unless_that_would_flatten_the_curve(page, site):

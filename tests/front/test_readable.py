@@ -22,7 +22,7 @@ OPEN = {"b11": {"state": "working", "since_ns": 5}, "b12": {"state": "preparing"
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("racks-phone", "four lanes-phone", "protocol-phone")
+@pytest.mark.soak_except("four lanes-phone")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=["desk", "phone"])
 @pytest.mark.parametrize("stage", STAGES)
 def test_canvas_text_meets_minimum_font_size(page, site, stage, size):

@@ -32,6 +32,7 @@ def subset(found: dict, expected: dict) -> dict:
     return {name: found[name] for name in expected}
 
 
+@pytest.mark.soak_except("SYN flood", "cold starts")
 @pytest.mark.parametrize(
     "document",
     [
@@ -174,6 +175,7 @@ def test_threats_are_active_from_when_they_begin(page, site):
     ]
 
 
+@pytest.mark.soak_except("false-payments-expected0")
 @pytest.mark.parametrize(
     ("key", "expected"),
     [
@@ -192,6 +194,7 @@ def test_harm_equals_the_results_of_a_run_that_ends_at_that_time(page, site, key
     assert (start, later) == ({}, {place: metrics[name] for place, name in expected.items()})
 
 
+@pytest.mark.soak_except("errors-recent_p99_ms-p99 latency, last 1 s-50")
 @pytest.mark.parametrize(
     ("name", "column", "title", "objective"),
     [("errors", "recent_p99_ms", "p99 latency, last 1 s", 50), ("function at its limit", "recent_goodput", "Goodput, last 1 s", None)],

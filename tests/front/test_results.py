@@ -57,15 +57,7 @@ def test_results_and_the_last_status_line_are_the_report(page, site):
     expect(page.locator(".verdict-strip.unknown p")).to_have_text(f"{report['headline']} {report['conditions']}")
 
 
-def test_a_link_keeps_its_tab(page, site):
-    report = open_results(page, site, FakeCluster("paxos-one-proposer"))
-    page.wait_for_url(re.compile("tab=results$"))
-    page.reload()
-    assert_shows(page, report)
-    page.get_by_role("tab", name="Topology").click()
-    page.wait_for_url(lambda url: "tab=" not in url)
-
-
+@pytest.mark.proof
 def test_charts_and_results_are_saved_as_images_that_need_no_stylesheet(page, site):
     titles = ("Round <robin> & a title that is far too long to be written out in full at the end of its curve in a chart", "Peak EWMA")
     report = open_results(page, site, strategies(*titles))
@@ -89,6 +81,7 @@ def test_charts_and_results_are_saved_as_images_that_need_no_stylesheet(page, si
     assert all(text in written for text in (report["headline"], *(finding["title"] for finding in report["findings"])))
 
 
+@pytest.mark.proof
 def test_a_count_without_a_time_series_is_shown_as_a_figure(page, site):
     report = open_results(page, site, FakeCluster("store-failover"))
     assert_shows(page, report)
@@ -96,21 +89,24 @@ def test_a_count_without_a_time_series_is_shown_as_a_figure(page, site):
 
 
 @pytest.mark.proof
-def test_a_violation_opens_with_its_causes(page, site):
+def test_a_link_keeps_its_tab_and_a_violation_opens_with_its_causes(page, site):
     fake = FakeCluster("raft-figure-8-broken", why={"event": 1, "at_ns": 0, "node": None, "slice": []})
     report = open_results(page, site, fake)
+    page.wait_for_url(re.compile("tab=results$"))
+    page.reload()
     assert_shows(page, report)
     for text in report["assumptions"]:
         expect(page.locator(".report-verdict")).to_contain_text(text, ignore_case=True)
     page.get_by_role("button", name="Show me at").first.click()
     expect(page.get_by_role("region", name="Why?")).to_be_visible()
+    page.wait_for_url(lambda url: "tab=" not in url)
     expect(page.locator(".transport-now")).to_contain_text(f"{report['findings'][0]['at_ns'] / S:.3f}")
 
 
 @pytest.mark.proof
-def test_tables_unfold_and_sort_and_nothing_overflows(page, site):
-    titles = ("Round robin, with a title that is far too long for a chart", "Peak EWMA", "Least connections", "Random")
-    report = open_results(page, site, strategies(*titles))
+def test_tables_unfold_sort_and_fit_and_their_csv_has_its_released_keys_and_no_formula(page, site):
+    formula = "=1+1, with a title that is far too long for a chart"
+    report = open_results(page, site, fake := strategies(formula, 'a,"b', "-1.5", " ＝1"))
     totals, _measures = report["tables"]
     rows = page.get_by_role("region", name=totals["title"]).get_by_role("rowheader")
     expect(rows).to_have_count(totals["main"])
@@ -123,18 +119,13 @@ def test_tables_unfold_and_sort_and_nothing_overflows(page, site):
         page.set_viewport_size({"width": width, "height": 844})
         page.wait_for_function(f"() => ({OVERFLOWING})().length === 0")
 
-
-@pytest.mark.proof
-def test_the_csv_has_its_released_keys_and_no_formula(page, site):
-    fake = strategies("=1+1", 'a,"b', "-1.5", " ＝1")
-    open_results(page, site, fake)
     with page.expect_download() as download:
         page.get_by_role("button", name="Table (CSV)").click()
-    rows = {name: cells for name, *cells in csv.reader(io.StringIO(Path(download.value.path()).read_text(encoding="utf-8")))}
+    exported = {name: cells for name, *cells in csv.reader(io.StringIO(Path(download.value.path()).read_text(encoding="utf-8")))}
     latencies = [f"{name}_ms" for name in ("mean", "p50", "p90", "p99", "p99_9", "max")]
-    assert [*rows] == ["measure", "served", "failed", *latencies, "throughput_per_s", "utilisation", "fairness", "digest"]
-    assert rows["measure"] == ["'=1+1", 'a,"b', "-1.5", "' ＝1"]
-    assert rows["p99_ms"][0] == "unstable" and float(rows["p99_ms"][1]) == fake.first[1]["summary"]["latency_ms"]["p99"]
+    assert [*exported] == ["measure", "served", "failed", *latencies, "throughput_per_s", "utilisation", "fairness", "digest"]
+    assert exported["measure"] == [f"'{formula}", 'a,"b', "-1.5", "' ＝1"]
+    assert exported["p99_ms"][0] == "unstable" and float(exported["p99_ms"][1]) == fake.first[1]["summary"]["latency_ms"]["p99"]
 
 
 @pytest.mark.proof

@@ -5,26 +5,11 @@ import pytest
 from simulator.scenarios.library import builtin
 from tests.front import actor_picture, architecture_picture, log_picture
 from tests.front.actor_picture import LONGEST_LEGEND
-from tests.front.scenario_rows import sample_scenarios
 from tests.front.status_audit import audit
 from tests.front.status_line import S, load_with_theme, recorded
 
-EVENTFUL = (
-    "architecture-retry-storm",
-    "black-hole",
-    "commit-three-phase-cut-in-two",
-    "edge-uplink-hour",
-    "federated-two-liars",
-    "hdfs-lost-rack",
-    "log-last-replica",
-    "mapreduce-lost-output",
-    "multi-paxos-leader-crash",
-    "one-slow-server",
-    "paxos-lost-disk",
-    "raft-stale-read",
-    "store-split-brain",
-)
-"""The proofs, because their faults bring out the most status lines and marks. The soak has all other scenarios."""
+PROOFS = ("architecture-half-open", "black-hole", "log-last-replica", "raft-stale-read")
+"""One for each check of the picture. The soak has all other scenarios."""
 WATCHED_S = (45, 90)
 FIRST_WITHIN_S = 10
 LONGEST_UNFOLDED = 15
@@ -42,7 +27,9 @@ GEOMETRY = """async (sizes) => {
 }"""
 
 
-@pytest.mark.parametrize("key", sample_scenarios(*EVENTFUL))
+@pytest.mark.proof
+@pytest.mark.soak_except(*PROOFS)
+@pytest.mark.parametrize("key", builtin())
 def test_pace_status_line_and_picture(page, site, key):
     run = recorded(key)
     load_with_theme(page, site, run)

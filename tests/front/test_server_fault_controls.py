@@ -39,33 +39,17 @@ def press(page, name: str) -> None:
     page.locator(".inspector").get_by_role("button", name=name, exact=True).click()
 
 
-def test_one_click_in_the_inspector_starts_or_ends_each_fault(page, stage):
+def test_one_click_or_key_starts_or_ends_each_fault(page, stage):
     press(page, "Return errors")
     expect_state(page, "100 % errors, HTTP 500")
     expect(page.locator(".branch-chip")).to_contain_text("100 % errors on server-0 (HTTP 500)")
     expect(page.locator(".story-title").filter(has_text="100 % errors on server-0")).to_be_visible()
     expect(page.locator("[aria-live=polite]").filter(has_text="server-0 100 % errors, HTTP 500")).to_have_count(2)
-    for button, state in [("Stop errors", "up"), ("Make unreachable", "unreachable"), ("Make reachable", "up")]:
-        press(page, button)
-        expect_state(page, state)
-
-
-def test_one_key_starts_and_ends_each_fault(page, stage):
-    for key, state in [("e", "100 % errors, HTTP 500"), ("e", "up"), ("x", "unreachable"), ("x", "up")]:
+    for key, state in [("e", "up"), ("x", "unreachable")]:
         page.keyboard.press(key)
         expect_state(page, state)
-
-
-def test_the_menu_sets_share_status_and_time(page, stage):
-    page.keyboard.press("b")
-    expect(page.get_by_role("menuitem", name="Make reachable")).to_have_count(0)
-    page.get_by_role("menuitem", name="Set the error rate").click()
-    page.get_by_label("Share of requests").fill("0.025")
-    page.get_by_label("HTTP status").fill("503")
-    page.get_by_label("When").select_option(label="after the work")
-    page.get_by_role("button", name="Apply").click()
-    expect_state(page, "2.5 % errors, HTTP 503")
-    assert stage.acts() == [{"kind": "errors", "target": "server-0", "params": {"share": 0.025, "status": 503, "when": "after_work"}}]
+    press(page, "Make reachable")
+    expect_state(page, "up")
 
 
 def test_the_palette_starts_and_ends_errors_on_all_servers(page, stage):

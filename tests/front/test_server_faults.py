@@ -53,6 +53,7 @@ def words(call, t_ns: int) -> str:
     return " ".join(call("draw", t_ns, 1076, 470)["texts"])
 
 
+@pytest.mark.soak_except("no timeout", "connect timeout")
 @pytest.mark.parametrize(
     "config",
     [

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 
 from simulator.systems.load_balancer.config import Config
 from tests.front import pages
+from tests.front.blank_page import open_blank
 from tests.front.site import Answer, told
 
 pytestmark = pytest.mark.proof
@@ -41,14 +42,14 @@ def form(shown, answers=None, **more):
 
 
 def test_the_browser_fills_in_the_same_defaults_as_the_server(page, site):
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     for given in ({}, {"service": {"law": "bounded_pareto"}}, {"servers": [{"count": 3}, {"speed": 0.5}]},
                   {"strategy": {"name": "peak_ewma"}, "client_delay": {"law": "uniform"}}):
         got = page.evaluate("""async ([schema, given]) => {
             const { complete, problems } = await import("/static/distviz/lib/schema.js");
             const whole = complete(schema, schema, given);
             return [whole, problems(schema, schema, whole, "config")];
-        }""", [Config.model_json_schema(), given])
+        }""", [pages.schema(), given])
         assert got == [Config.model_validate(given).model_dump(mode="json"), []]
 
 
@@ -56,11 +57,11 @@ def test_the_browser_fills_in_the_same_defaults_as_the_server(page, site):
     ("arrivals.rate_per_s", 0), ("arrivals.rate_per_s", "fast"), ("servers.0.count", 1.5), ("servers.0.count", 1001),
     ("servers", []), ("timeout_ms", -1), ("detection_ms", 3_600_001), ("strategy.choices", 0)])
 def test_the_browser_sees_what_the_server_would_refuse(page, site, path, value):
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     got = page.evaluate("""async ([schema, path, value]) => {
         const { complete, problems, set } = await import("/static/distviz/lib/schema.js");
         return problems(schema, schema, set(complete(schema, schema, {}), path, value), "config");
-    }""", [Config.model_json_schema(), path, value])
+    }""", [pages.schema(), path, value])
     assert [problem["path"] for problem in got] == [f"config.{path}"]
 
 
@@ -90,12 +91,12 @@ def test_an_endpoint_of_the_log_can_be_a_class_of_requests(shown):
 
 
 def test_options_that_a_scenario_leaves_as_they_are_stay_folded(page, site):
-    page.goto(f"{site}/tests/front/charts/blank.html")
+    open_blank(page, site)
     assert page.evaluate("""async ([schema, given]) => {
         const { complete, same } = await import("/static/distviz/lib/schema.js");
         const usual = complete(schema, schema, {});
         return Object.keys(schema.properties).filter((key) => !same(usual[key], given[key]));
-    }""", [Config.model_json_schema(), Config.model_validate({}).model_dump(mode="json")]) == []
+    }""", [pages.schema(), Config.model_validate({}).model_dump(mode="json")]) == []
 
 
 def test_a_changed_scenario_is_run_as_a_whole_document(shown):
@@ -125,14 +126,14 @@ def test_the_menu_of_strategies_is_grouped_by_what_they_go_by(shown):
     groups = page.get_by_role("combobox", name="Strategy").locator("optgroup")
     shown_ = groups.evaluate_all("(all) => Object.fromEntries(all.map((one) => [one.label, [...one.children].map((option) => option.value)]))")
     known = {}
-    for choice in Config.model_json_schema()["$defs"].values():
+    for choice in pages.schema()["$defs"].values():
         if "family" in choice:
             known.setdefault(choice["family"], set()).add(choice["properties"]["name"]["const"])
     assert {family: set(names) for family, names in shown_.items()} == known and len(known) == 5
     assert "maglev" in shown_["Client affinity"] and shown_["Reference"] == ["least_work_left"]
 
 
-def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
+def test_a_slip_is_named_at_its_field_and_arrow_keys_step_within_bounds(shown):
     page, asked = form(shown)
     page.get_by_role("group", name="Arrivals").get_by_label("Rate", exact=True).fill("12x")
     page.get_by_role("button", name="Run", exact=True).click()
@@ -142,6 +143,13 @@ def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
     expect(field).to_have_accessible_description("Enter a number.")
     expect(field).to_have_value("12x")
     assert asked == []
+
+    count = page.get_by_label("Count, group 1")
+    count.press("ArrowUp")
+    expect(count).to_have_value("11")
+    count.fill("1")
+    count.press("ArrowDown")
+    expect(count).to_have_value("1")
 
 
 def test_a_refusal_without_a_field_comes_into_view_on_a_phone(shown):
@@ -186,16 +194,6 @@ def test_what_was_typed_into_another_choice_and_before_a_reload_is_kept(shown):
     page.get_by_text("1 change").click()
     page.get_by_role("button", name="Undo all").click()
     expect(page.get_by_text("No changes")).to_be_visible()
-
-
-def test_numbers_step_with_the_arrow_keys_and_stop_at_their_bounds(shown):
-    page, _asked = form(shown)
-    count = page.get_by_label("Count, group 1")
-    count.press("ArrowUp")
-    expect(count).to_have_value("11")
-    count.fill("1")
-    count.press("ArrowDown")
-    expect(count).to_have_value("1")
 
 
 def test_a_scenario_is_saved_under_a_title_of_its_own(shown):

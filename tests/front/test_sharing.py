@@ -64,6 +64,7 @@ def test_share_dialog_has_embed_code(page, site, stage, asked):
     assert [change for _url, change in asked] == [{"visibility": "unlisted"}]
 
 
+@pytest.mark.soak_except("True")
 @pytest.mark.parametrize("sure", [True, False])
 def test_loopback_server_offers_html_export(page, site, stage, sure):
     stage.open(page, site, t_ns=0, loopback=True)

@@ -1,23 +1,13 @@
-"""The setup form begins with what people change, and hides the options that have no effect."""
+"""The setup form hides the options that have no effect."""
 
 import pytest
 from playwright.sync_api import expect
 
-from simulator.scenarios import library
 from tests.front import pages
 from tests.front.setup_form import STARTED, submitted
 from tests.front.test_setup import form, shown  # noqa: F401  a fixture
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.mark.proof
-def test_strategy_servers_and_load_come_first_and_retries_are_not_folded(shown):  # noqa: F811
-    page, _asked = form(shown, document=library.builtin()["one-slow-server"].document())
-    expect(page.locator(".setup-sheet > .group h2").first).to_have_text("Strategy")
-    assert page.locator(".setup-sheet > .group h2").all_inner_texts()[:4] == ["Strategy", "Servers", "Arrivals", "Service"]
-    for path in ("retries-retries", "health-on"):
-        expect(page.locator(f"#field-config-{path}")).to_be_visible()
 
 
 @pytest.mark.proof

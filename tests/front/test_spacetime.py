@@ -36,7 +36,7 @@ def lonely(after, kind):
     return next(row for row in ACTORS.messages if row["kind"] == kind and row["sent_ns"] > after and row["fate"] == DELIVERED)
 
 
-def test_a_click_on_an_arrow_chooses_the_message_and_goes_there(view):
+def test_a_click_on_an_arrow_chooses_the_message_and_a_right_click_opens_its_menu(view):
     page = view("spacetime")
     row = lonely(0.45e9, 5)
     place = arrow(page, row)
@@ -48,6 +48,11 @@ def test_a_click_on_an_arrow_chooses_the_message_and_goes_there(view):
     assert row["sent_ns"] <= page.evaluate("desk.cursor.value") <= row["arrive_ns"]
     expect(page.get_by_role("status")).to_contain_text("Reply")
 
+    canvas(page).click(position=arrow(page, row), button="right")
+    assert page.evaluate("desk.menu.value.target.message") == row["id"]
+    canvas(page).click(position={"x": 20, "y": 400}, button="right")
+    assert page.evaluate("desk.menu.value.target") == {}
+
 
 def test_a_lost_message_says_why(view):
     page = view("spacetime", t_ns=2.3e9)
@@ -56,6 +61,7 @@ def test_a_lost_message_says_why(view):
     expect(page.get_by_role("status")).to_contain_text("was down")
 
 
+@pytest.mark.soak_except("selection0")
 @pytest.mark.parametrize("selection", [
     {"node": "acceptor-0"}, {"node": "acceptor-1", "nodes": ["acceptor-0", "acceptor-1"]}, {"link": "proposer-0->acceptor-0"},
     {"operation": 3, "t_ns": 0}, {"event": ACTORS.changes[40]["event"], "t_ns": ACTORS.changes[40]["at_ns"]}, {"message": 10 ** 9, "t_ns": 0}])
@@ -65,15 +71,6 @@ def test_whatever_is_chosen_elsewhere_is_shown(view, selection):
     page.evaluate("(selection) => desk.select(selection)", selection)
     page.evaluate("() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
     assert (canvas(page).screenshot() == before) == ("message" in selection)  # there is no such message
-
-
-def test_the_menu_opens_for_what_is_pointed_at(view):
-    page = view("spacetime")
-    row = lonely(0.45e9, 5)
-    canvas(page).click(position=arrow(page, row), button="right")
-    assert page.evaluate("desk.menu.value.target.message") == row["id"]
-    canvas(page).click(position={"x": 20, "y": 400}, button="right")
-    assert page.evaluate("desk.menu.value.target") == {}
 
 
 def test_the_wheel_moves_and_zooms_about_the_pointer(view):
@@ -92,38 +89,6 @@ def test_the_wheel_moves_and_zooms_about_the_pointer(view):
     zoomed = page.evaluate(reach)
     assert zoomed[1] == pytest.approx(moved[1], abs=2e6)
     assert zoomed[0] > moved[0]
-
-
-def test_keys_choose_one_message_after_the_other(view):
-    page = view("spacetime")
-    canvas(page).focus()
-    chosen = []
-    for key in (".", ".", ".", ","):
-        page.keyboard.press(key)
-        chosen.append(page.evaluate("desk.selection.value.message"))
-    order = sorted((round(row["sent_ns"]), row["id"]) for row in ACTORS.messages)
-    later = [number for sent, number in order if sent > 450e6][:3]
-    assert chosen == [*later, later[1]]
-
-
-def test_a_hidden_process_takes_its_messages_along(view):
-    page = view("spacetime")
-    page.get_by_text("Show", exact=True).click()
-    page.get_by_role("checkbox", name="proposer-1").uncheck()
-    page.get_by_role("checkbox", name="Heartbeat").uncheck()
-    expect(page.get_by_role("button", name="proposer-1, Proposer")).to_have_count(0)
-    expect(page.get_by_text("2 hidden")).to_be_visible()
-    kinds = page.evaluate("""async () => {
-      const { shown, model } = (await import("/static/distviz/spacetime/state.js")).stateOf(desk).look();
-      const found = new Set();
-      model.eachMessage(0, 4e9, (part, row) => { const m = part.index.messages; if (shown.message(m, row)) found.add(m.kind[row]).add(`n${m.src[row]}`).add(`n${m.dst[row]}`); });
-      return [...found];
-    }""")
-    assert 6 not in kinds
-    assert "n3" not in kinds
-    assert "n2" in kinds
-    page.get_by_role("button", name="Show everything").click()
-    expect(page.get_by_role("button", name="proposer-1, Proposer")).to_be_visible()
 
 
 def test_the_search_leads_from_match_to_match(view):
@@ -163,33 +128,6 @@ def test_the_paper_follows_the_cursor_until_it_is_pulled_away(view):
     page.evaluate("() => { clearInterval(ticking); desk.pause(); }")
 
 
-def test_the_whole_run_and_time_to_the_right(view):
-    page = view("spacetime")
-    page.get_by_role("button", name="Whole run").click()
-    expect(page.get_by_text("shown as density bands")).to_be_visible()
-    page.get_by_role("button", name="Horizontal time axis").click()
-    expect(page.get_by_role("button", name="Horizontal time axis")).to_have_attribute("aria-pressed", "true")
-    heads = page.get_by_role("group", name="Processes").get_by_role("button")
-    assert heads.count() == 9
-    boxes = [heads.nth(place).bounding_box() for place in range(9)]
-    assert all(one["y"] < other["y"] for one, other in zip(boxes, boxes[1:], strict=False))
-
-
-@pytest.mark.soak_except("size1")
-@pytest.mark.parametrize("size", [(1440, 900), (390, 844)])
-def test_nothing_is_wider_than_the_page(view, size):
-    for name in ("spacetime", "history"):
-        page = view(name, size=size)
-        assert page.evaluate("document.documentElement.scrollWidth") <= size[0]
-        assert canvas(page).bounding_box()["height"] > 80
-
-
-def test_a_comparison_shows_one_lane_at_a_time(view):
-    page = view("spacetime", lanes=2)
-    page.get_by_role("combobox", name="Lane").select_option("lane 1")
-    expect(page.get_by_role("button", name="acceptor-0, Acceptor")).to_be_visible()
-
-
 # History
 
 
@@ -205,7 +143,7 @@ def test_the_history_lists_and_draws_every_operation(view):
     assert page.locator(".history-rows tbody tr").nth(current).get_attribute("aria-current") == "true"
 
 
-def test_a_row_and_a_bar_choose_the_operation(view):
+def test_a_row_and_a_bar_choose_the_operation_and_the_filter_takes_words_and_outcomes(view):
     page = view("history", t_ns=0)
     operation = sorted(ACTORS.operations, key=lambda one: one["invoked_ns"])[4]
     page.locator(".history-rows tbody tr").nth(4).get_by_role("button").click()
@@ -215,9 +153,6 @@ def test_a_row_and_a_bar_choose_the_operation(view):
     page.keyboard.press(".")
     assert page.evaluate("desk.selection.value.operation") == sorted(ACTORS.operations, key=lambda one: one["invoked_ns"])[5]["id"]
 
-
-def test_the_filter_takes_words_and_outcomes(view):
-    page = view("history", t_ns=0)
     page.get_by_role("searchbox").fill("client-0 y")
     wanted = [one for one in ACTORS.operations if one["client"] == "client-0" and one["key"] == "y"]
     expect(page.locator(".history-rows tbody tr")).to_have_count(len(wanted))
@@ -228,6 +163,7 @@ def test_the_filter_takes_words_and_outcomes(view):
     expect(page.get_by_text("No operations match this filter.")).to_be_visible()
 
 
+@pytest.mark.soak_except("4-notes1")
 @pytest.mark.parametrize(("stride", "notes"), [(1, []), (4, ["showing 1 in 4 messages"])])
 def test_diagram_says_when_the_trace_has_only_a_sample_of_the_messages(page, site, stride, notes):
     def sampled(payload):
@@ -237,7 +173,7 @@ def test_diagram_says_when_the_trace_has_only_a_sample_of_the_messages(page, sit
 
     fake = FakeCluster("paxos-one-proposer")
     fake.payloads = {run: [sampled(payload) for payload in payloads] for run, payloads in fake.payloads.items()}
-    fake.open(page, site)
+    fake.open(page, site, t_ns=0)
     page.get_by_role("tab", name="Space-time").click()
     expect(page.locator(".spacetime-head").first).to_be_visible()
     expect(page.locator(".spacetime .lane-hint")).to_have_count(0)

@@ -4,6 +4,7 @@ import xml.dom.minidom
 
 import pytest
 
+from tests.front.module_calls import evaluate_json
 from tests.front.spacetime_pages import ACTORS, payloads, quiet
 from tests.front.synthetic_actors import CUT, DELIVERED, DOWN, LOST, system
 
@@ -36,20 +37,21 @@ LOAD = """async ({ payloads, run }) => {
 def model(quiet):  # noqa: F811
     """A page that holds the whole Trace in `model`."""
     quiet.goto(f"{quiet.site}/tests/front/charts/blank.html")
-    quiet.evaluate(LOAD, {"payloads": payloads(ACTORS), "run": ACTORS.run()})
+    evaluate_json(quiet, LOAD, {"payloads": payloads(ACTORS), "run": ACTORS.run()})
     return quiet
 
 
 def test_every_message_is_told_once_and_as_it_ended(model):
-    told = {row["id"]: row for row in model.evaluate("() => all(model)")}
-    assert len(told) == len(model.evaluate("() => all(model)")) == len(ACTORS.messages)
+    rows = evaluate_json(model, "() => all(model)")
+    told = {row["id"]: row for row in rows}
+    assert len(told) == len(rows) == len(ACTORS.messages)
     ended = {row["id"]: row["fate"] for row in ACTORS.messages if row["arrive_ns"] <= ACTORS.end}
     assert {number: told[number]["fate"] for number in ended} == ended
     assert all(told[row["id"]]["fate"] == 0 for row in ACTORS.messages if row["arrive_ns"] > ACTORS.end)
 
 
 def test_a_message_is_under_way_until_its_end_is_held(model):
-    first = model.evaluate("async () => all(await holding([0]))")
+    first = evaluate_json(model, "async () => all(await holding([0]))")
     crossing = [row for row in ACTORS.messages if row["sent_ns"] <= 1e9 < row["arrive_ns"]]
     told = {row["id"]: row["fate"] for row in first}
     assert crossing

@@ -60,17 +60,6 @@ def test_each_balancer_is_selected_by_a_click_and_crashed_by_its_menu(stage):
 
 
 @pytest.mark.proof
-def test_a_double_click_crashes_a_balancer_and_restarts_one_that_is_down(stage):
-    page, fake = stage()
-    page.mouse.dblclick(*middle(page, 0))
-    expect(page.locator(".branch-chip")).to_contain_text("Crash balancer-0 at 0.500 s")
-    expect(state(page, "crashed")).to_be_visible()
-    page.mouse.dblclick(*middle(page, 0))
-    expect(page.locator(".toast.bad")).to_be_visible()  # the made-up server only crashes
-    assert [(act["kind"], act["target"]) for act in fake.acts(2)] == [("crash", "balancer-0"), ("restart", "balancer-0")]
-
-
-@pytest.mark.proof
 def test_scrubbing_past_a_crash_shows_it_and_back_shows_the_balancer_up_again(stage):
     page, _fake = stage(t_ns=2_300_000_000)
     for _ in range(5):

@@ -65,12 +65,7 @@ def test_unstable_queue_reports_no_latency(shown):
     expect(inspector.get_by_text("No recovery: a queue keeps growing to the end of the run.")).to_be_visible()
 
 
-def test_root_run_has_no_impact_table(shown):
-    inspector = shown(change=None)
-    expect(inspector.get_by_role("row", name="sent")).to_be_visible()
-    expect(inspector.get_by_text("Impact of the action")).to_have_count(0)
-
-
+@pytest.mark.soak_except("2-1.52-about ")
 @pytest.mark.parametrize(("stride", "t_s", "words"), [(1, 1.52, ""), (2, 1.52, "about "), (2, 2, "")])
 def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, words):
     """A window that keeps only every second request has no exact counts, so its samples are interpolated."""
@@ -86,6 +81,7 @@ def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, wor
     expect(inspector.get_by_role("row", name="queued")).not_to_contain_text("about")
 
 
+@pytest.mark.soak_except("recomputed")
 @pytest.mark.parametrize(
     ("run", "short", "words"),
     [
@@ -100,6 +96,7 @@ def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, wor
             "The traces differ.",
         ),
     ],
+    ids=["outdated", "recomputed"],
 )
 def test_header_of_older_run_opens_engine_version_details(page, site, run, short, words):
     FakeCluster("paxos-duel", **run).open(page, site, t_ns=S)

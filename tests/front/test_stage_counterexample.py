@@ -56,6 +56,7 @@ def test_why_and_the_counterexample_stay_at_the_stale_read(page, tmp_path):
     assert 0.7 < (cursor["x"] - chart["x"]) / chart["width"] < 0.9  # in the whole run, it would be in the first half
 
 
+@pytest.mark.soak
 def test_a_warning_of_a_valid_test_has_a_counterexample(page, tmp_path):
     replayed = opened(page, tmp_path, FORGETFUL, workload="txn-rw-register", consistency_models=("read-committed",))
     wrong = replayed.history[replayed.results["warnings"][0]["decisive"]]

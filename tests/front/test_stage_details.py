@@ -33,6 +33,7 @@ def test_action_while_paused_resumes_playback(stage):
     expect(page.locator(".transport-now")).not_to_have_text("0.250 s")
 
 
+@pytest.mark.soak
 def test_crowded_space_time_labels_are_not_clipped(stage):
     page = stage("hdfs-lost-rack", 800_000_000_000)
     page.get_by_role("tab", name="Space-time").click()

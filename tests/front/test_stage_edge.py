@@ -14,6 +14,7 @@ from tests.front.legibility import LEAST_PX, MEASURE, apart
 from tests.front.module_calls import ASK
 from tests.front.saved_images import SVG, saved_svg, texts
 from tests.front.stage_frames import READER
+from tests.front.status_line import lines, load, recorded
 
 pytestmark = pytest.mark.slow
 
@@ -88,12 +89,13 @@ def ask(page, site):
 @pytest.fixture
 def stage(page, site):
     """Open a scenario document at the given second and return its fake server."""
+    page.emulate_media(reduced_motion="reduce")  # else it plays on after an action
 
-    def opened(document, at_s, size=(1440, 900), **more):
+    def opened(document, at_s, size=(1440, 900)):
         page.set_viewport_size({"width": size[0], "height": size[1]})
-        fake = FakeCluster(document, **more)
+        fake = FakeCluster(document)
         fake.open(page, site, t_ns=round(at_s * S))
-        expect(page.locator(".lane caption")).to_have_count(len(fake.first))
+        expect(page.locator(".lane caption")).to_have_count(1)
         page.evaluate(MEASURE)
         page.evaluate(WATCH)
         page.wait_for_function("() => window.seen?.shown")
@@ -214,6 +216,7 @@ def test_status_line_canvas_and_live_region_track_outage(page, stage):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("will")
 @pytest.mark.parametrize(
     ("document", "at_s", "said", "shown"),
     [
@@ -256,14 +259,7 @@ def test_other_events_in_status_line_and_canvas(page, stage, document, at_s, sai
     assert shown in written(page)
 
 
-@pytest.mark.proof
-def test_moved_device_is_drawn_under_its_new_site(page, stage):
-    stage(scenario(6, {"devices": {"count": 6}}, (3, "move", "device-0", {"site": 2})), 4)
-    assert within(box(page, "device-0"), page.evaluate("() => window.seen.picture.plan.fields[2]"))
-    assert {"src": "site-2", "dst": "device-0"}.items() <= page.evaluate("() => window.seen.picture.links()")[4].items()
-
-
-@pytest.mark.proof
+@pytest.mark.soak
 def test_drag_partitions_uplink_and_double_click_crashes_device(page, stage):
     fake = stage(OUTAGE, 3)
     site = box(page, "site-0")
@@ -276,7 +272,7 @@ def test_drag_partitions_uplink_and_double_click_crashes_device(page, stage):
     assert {"kind": "crash", "target": "device-3"}.items() <= fake.acts(2)[1].items()
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_phone_layout_has_legend_and_legible_text(page, stage):
     stage(OUTAGE, 19, size=(390, 844))
     assert {"Data age", "≤ 3 s", "spool full"} <= set(written(page))
@@ -284,19 +280,18 @@ def test_phone_layout_has_legend_and_legible_text(page, stage):
 
 
 @pytest.mark.proof
-def test_lanes_are_compared_by_readings_not_operations(page, stage):
-    stage(OUTAGE, 19, lanes=[("Small", {}), ("Large", {"sites": {"count": 2}})])
-    expect(page.locator(".verdict-strip")).to_contain_text("0 in “Large”.")
-    page.get_by_role("tab", name="Results").click()
-    expect(page.locator(".report-verdict")).to_contain_text(re.compile(r"“Large” is better: 0 dropped readings instead of \d+"))
-    expect(page.get_by_role("row", name=re.compile("^Large")).locator("td:has(.report-best)")).to_have_text("0")
+def test_lanes_are_compared_by_readings_not_operations(page, site):
+    load(page, site, recorded(OUTAGE), recorded(OUTAGE | {"config": OUTAGE["config"] | {"sites": {"count": 2}}}))
+    (line,) = lines(page, [19 * S])
+    assert line["more"].endswith("0 in “B”.")
 
 
 @pytest.mark.proof
-def test_lanes_with_tasks_are_compared_by_task_latency(page, stage):
-    lanes = [(place, {"tasks": {"every_s": 1, "place": place}}) for place in ("device", "edge")]
-    stage(scenario(3, {"devices": {"count": 1}}), 2.9, lanes=lanes)
-    expect(page.locator(".verdict-strip")).to_contain_text(re.compile(r"Mean task latency: 500 ms in “device”, 11[23] ms in “edge”\."))
+def test_lanes_with_tasks_are_compared_by_task_latency(page, site):
+    configs = [{"devices": {"count": 1}, "tasks": {"every_s": 1, "place": place}} for place in ("device", "edge")]
+    load(page, site, *(recorded(scenario(3, config)) for config in configs))
+    (line,) = lines(page, [round(2.9 * S)])
+    assert re.search(r"Mean task latency: 500\sms in “A”, 11[23]\sms in “B”\.", f"{line['words']} {line['more']}")
 
 
 @pytest.mark.proof

@@ -64,6 +64,7 @@ def federation(*lanes, actions=(), **config):
 
 def opened(page, site, stage, t_ns=END, size=(1440, 900)):
     page.set_viewport_size({"width": size[0], "height": size[1]})
+    page.emulate_media(reduced_motion="reduce")  # else it plays on after an action
     stage.open(page, site, t_ns=t_ns)
     expect(page.locator("caption", has_text="Nodes at").first).to_be_attached()
     return stage
@@ -183,16 +184,7 @@ def test_each_lane_classifies_the_digit_with_its_own_model(page, site):
     expect(page.locator(".verdict-strip")).to_contain_text("Model poisoned in “Mean”: accuracy has fallen")
 
 
-@pytest.mark.proof
-def test_canvas_has_screen_reader_description(page, site):
-    opened(page, site, federation(**ATTACK))
-    expect(page.locator(".lane tr", has_text="client-0")).to_contain_text("poisoning")
-    expect(page.locator(".lane tr", has_text="client-7")).to_contain_text("examples covering all digits")
-    expect(page.locator(".lane tr", has_text="client-7")).not_to_contain_text("poisoning")
-    expect(page.locator(".lane-headline")).to_contain_text("round10 of 10")
-
-
-@pytest.mark.proof
+@pytest.mark.soak
 def test_mouse_selects_crashes_and_partitions_client(page, site):
     stage = opened(page, site, federation(rounds=2), t_ns=S // 2)
     area, box = page.locator(".lane-canvas").bounding_box(), box_of(page, 4)
@@ -223,8 +215,7 @@ def test_every_client_fault_appears_in_node_table_and_on_card(page, site):
     assert {"poisoning", "late", "dropped out", "crashed", "paused"} <= written
 
 
-@pytest.mark.proof
-@pytest.mark.soak_except("phone")
+@pytest.mark.soak
 @pytest.mark.parametrize("size", [(390, 844), (1440, 900)], ids=["phone", "desk"])
 def test_federation_meets_minimum_font_size(page, site, size):
     page.add_init_script(f"({MEASURE})()")

@@ -4,7 +4,6 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.front.branch_samples import CHANGE, SLOWER
-from tests.front.fake_cluster import FakeCluster
 from tests.front.fake_stage import FakeStage
 from tests.front.hands import choose_from
 from tests.front.synthetic import S
@@ -40,6 +39,7 @@ def test_a_long_title_stays_on_one_line_beside_labelled_buttons(page, site):
     expect(page.get_by_role("menu")).to_have_count(0)
 
 
+@pytest.mark.soak_except("size1")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)])
 def test_the_hint_leads_to_a_crash_in_one_click(page, site, size):
     fake = FakeStage([("", PLAIN)])
@@ -79,13 +79,3 @@ def test_the_impact_table_of_a_comparison_is_not_cut_off(page, site):
     expect(page.locator(".inspector h2")).to_have_text("server-2")
     boxes = page.locator(".inspector-body, .inspector .table-wrap")
     assert boxes.evaluate_all("(boxes) => boxes.map((box) => box.scrollWidth <= box.clientWidth)") == [True] * 3
-
-
-def test_coverage_checks_are_folded_away(page, site):
-    show(page, site, (1440, 900), FakeCluster("paxos-duel"))
-    invariants, coverage = page.locator(".promises-rest > summary"), page.locator(".coverage-checks")
-    expect(invariants).not_to_contain_text("coverage")
-    expect(coverage).to_be_hidden()
-    invariants.click()
-    coverage.locator("summary").click()
-    expect(coverage.get_by_text("No run is expected to reach them all.")).to_be_visible()

@@ -82,7 +82,7 @@ def test_every_built_in_system_is_covered():
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("one-slow-server", "edge-qos-2-forgot", "log-high-watermark")
+@pytest.mark.soak_except("log-high-watermark")
 @pytest.mark.parametrize("key", SCENARIOS)
 def test_deep_link_renders_the_same_as_seeking(page, site, key):
     stage, linked = FakeCluster(key), page.context.new_page()

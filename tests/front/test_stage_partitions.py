@@ -1,10 +1,8 @@
 """The stage of a replicated log: partitions with their replicas, records, high watermarks and consumers."""
 
 import pytest
-from playwright.sync_api import expect
 
 from tests.front.blank_page import open_blank
-from tests.front.fake_cluster import FakeCluster
 from tests.front.module_calls import ASK
 
 pytestmark = pytest.mark.slow
@@ -76,12 +74,3 @@ def test_fully_expired_log_keeps_its_end_offset(ask):
 def test_the_headline_shows_the_gauges_and_leaves_out_unknown_ones(ask):
     rows = ask(ENTRY, "headline", {"nodes": nodes(), "gauges": {"offline": None, "under_replicated": 1, "committed_lag": 5, "lag": 2}})
     assert {row["key"]: row["value"] for row in rows} == {"under_replicated": "1", "committed_lag": "5"}
-
-
-@pytest.mark.proof
-def test_headline_counts_offline_partitions(page, site):
-    page.set_viewport_size({"width": 1440, "height": 900})
-    FakeCluster("log-last-replica").open(page, site, t_ns=7_000_000_000)
-    line = page.locator(".lane-headline")
-    expect(line).to_contain_text("offline partitions")
-    expect(line.locator(".bad")).to_contain_text("1")

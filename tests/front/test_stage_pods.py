@@ -13,6 +13,7 @@ from tests.front.fake_cluster import FakeCluster
 from tests.front.fan_probe import SIZES, probe  # noqa: F401 (a fixture)
 from tests.front.pod_runs import S, rollout
 from tests.front.setup_form import STARTED, submitted
+from tests.front.status_line import lines, load, recorded
 from tests.front.test_setup import form, shown  # noqa: F401 (a fixture)
 
 pytestmark = pytest.mark.proof
@@ -62,19 +63,20 @@ def test_pods_keep_their_places_through_two_rollouts_and_are_legible(probe, repl
 
 
 def test_the_status_line_counts_the_requests_that_the_pod_has_dropped(page, site):
-    runs = open_stage(page, site, rollout(seconds=20), 8)
-    requests = requests_of(runs.payloads[runs.first[0]["id"]])
-    dropped = sum(request["outcome"] > 1 and request["sent_ns"] + request["done"] <= 8 * S for request in requests)
-    expect(page.locator(".verdict-strip.failed")).to_contain_text(f"pod-5 has exited, but is still in rotation ({dropped} dropped)")
+    load(page, site, run := recorded(rollout(seconds=20)))
+    dropped = sum(request["outcome"] > 1 and request["sent_ns"] + request["done"] <= 8 * S for request in requests_of(run.payloads))
+    (line,) = lines(page, [8 * S])
+    assert line["tone"] == "failed" and f"pod-5 has exited, but is still in rotation ({dropped} dropped)" in line["words"]
 
 
 def test_the_status_line_follows_a_safe_rollout(page, site):
-    open_stage(page, site, rollout(pre_stop_s=5, seconds=20), 12)
-    expect(page.locator(".verdict-strip.ok")).to_contain_text("Rollout: 3 of 6")
+    load(page, site, recorded(rollout(pre_stop_s=5, seconds=20)))
+    (line,) = lines(page, [12 * S])
+    assert line["tone"] == "ok" and "Rollout: 3 of 6" in line["words"]
 
 
 def test_a_button_deploys_and_a_key_scales(page, site):
-    runs = open_stage(page, site, rollout(deploys_s=(), seconds=20), 1)
+    runs = open_stage(page, site, rollout(deploys_s=(), seconds=3), 1)
     page.get_by_role("group", name="Tools").get_by_role("button", name="Deploy").click()
     expect(page.locator(".branch-chip")).to_contain_text("Deploy")
     page.keyboard.press("a")

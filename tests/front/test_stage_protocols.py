@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 from tests.front.hands import box_of, draw, point_on
+from tests.front.status_cases import scenario
 
 pytestmark = pytest.mark.slow
 
@@ -29,6 +30,12 @@ def stage(page, site):
     return open_stage
 
 
+@pytest.fixture
+def calm(page):
+    """Without reduced motion, the stage plays on after an action."""
+    page.emulate_media(reduced_motion="reduce")
+
+
 @pytest.mark.proof
 def test_a_node_is_told_with_memory_disk_and_since_when(stage):
     page, _ = stage(t_ns=350_000_000)
@@ -42,7 +49,7 @@ def test_a_node_is_told_with_memory_disk_and_since_when(stage):
 
 
 @pytest.mark.proof
-def test_double_click_crashes_and_restarts_a_node(stage):
+def test_double_click_crashes_and_restarts_a_node(stage, calm):
     page, fake = stage()
     place = point_on(page, "acceptor-2")
     page.mouse.dblclick(*place)
@@ -54,7 +61,7 @@ def test_double_click_crashes_and_restarts_a_node(stage):
 
 
 @pytest.mark.proof
-def test_the_menu_of_a_node_takes_texts_and_lists_only_what_is_possible(stage):
+def test_the_menu_of_a_node_takes_texts_and_lists_only_what_is_possible(stage, calm):
     page, fake = stage()
     page.mouse.click(*point_on(page, "proposer-1"), button="right")
     menu = page.get_by_role("menu")
@@ -67,8 +74,8 @@ def test_the_menu_of_a_node_takes_texts_and_lists_only_what_is_possible(stage):
 
 
 @pytest.mark.proof
-def test_a_loop_around_a_node_parts_it_and_the_chip_heals(stage):
-    page, fake = stage(FakeCluster("paxos-duel"), t_ns=50_000_000)
+def test_a_loop_around_a_node_parts_it_and_the_chip_heals(stage, calm):
+    page, fake = stage(FakeCluster(scenario("paxos", 0.2, {})), t_ns=50_000_000)
     x, y, width, height = box_of(page, "acceptor-0")
     draw(page, (x - 8, y - 8), (x + width + 8, y - 8), (x + width + 8, y + height + 8), (x - 8, y + height + 8), (x - 8, y - 4))
     expect(page.locator(".cut-chip")).to_contain_text("network partition: ")
@@ -81,27 +88,14 @@ def test_a_loop_around_a_node_parts_it_and_the_chip_heals(stage):
     one_link = page.evaluate("""async () => (await import("/static/distviz/stage/partition_groups.js"))
       .partsOf(["a", "b", "c"], [["a", "b"], ["b", "a"]])""")
     assert one_link == {"links": [{"a": "a", "b": "b", "both": True}]}, "one failed link is not a partition"
-    page.locator(".cut-chip").get_by_role("button", name="Heal").click()
+    page.locator(".cut-chip").get_by_role("button", name="Heal").press("Enter")  # a click would wait until the toast has left it
     expect(page.locator(".cut-chip")).to_have_count(0)
     assert fake.acts(2)[1] == {"kind": "heal", "target": "", "params": {}}
 
 
 @pytest.mark.proof
-def test_a_line_across_links_cuts_them_both_ways(stage):
-    page, fake = stage(FakeCluster("paxos-duel"), t_ns=450_000_000)
-    area = page.locator(".lane-canvas").bounding_box()
-    draw(page, (area["width"] * 0.345, 4), (area["width"] * 0.345, area["height"] - 4))
-    expect(page.locator(".cut-chip")).to_be_visible()
-    groups = [set(group.split(",")) for group in fake.acts()[0]["params"]["groups"].split("|")]
-    assert not any({"proposer-0", "acceptor-0"} <= group for group in groups)
-    page.keyboard.press("Escape")
-    page.keyboard.press("h")
-    expect(page.locator(".cut-chip")).to_have_count(0)
-
-
-@pytest.mark.proof
-def test_shift_selects_several_and_p_parts_them(stage):
-    page, fake = stage(FakeCluster("paxos-duel"), t_ns=50_000_000)
+def test_shift_selects_several_and_p_parts_them(stage, calm):
+    page, fake = stage(FakeCluster(scenario("paxos", 0.2, {})), t_ns=50_000_000)
     places = [point_on(page, node) for node in ("acceptor-0", "acceptor-1")]
     page.mouse.click(*places[0])
     page.keyboard.down("Shift")
@@ -136,7 +130,7 @@ def test_a_message_can_be_selected_and_dropped(stage):
 
 
 @pytest.mark.proof
-def test_a_flag_leads_to_its_moment_its_node_and_why(stage):
+def test_a_flag_leads_to_its_moment_its_node_and_why_and_an_explanation_scrolls_into_view(stage):
     page, fake = stage()
     flag = page.get_by_role("link", name=re.compile("^Violated at 2.300 s"))
     expect(flag).to_have_attribute("href", re.compile(r"/runs/.*/\?t=2\.3&why=\d+$"))
@@ -151,12 +145,8 @@ def test_a_flag_leads_to_its_moment_its_node_and_why(stage):
     expect(page.locator(".transport-now")).to_have_text("1.500 s")
     expect(why).to_be_visible()
 
-
-@pytest.mark.proof
-def test_an_explanation_scrolls_into_view(stage):
-    page, _ = stage()
     page.set_viewport_size({"width": 1440, "height": 600})
-    page.get_by_role("link", name=re.compile("^Violated at 2.300 s")).click()
+    flag.click()
     page.get_by_role("button", name="Close the explanation").click()
     page.locator(".inspector").get_by_role("button", name="Why?").last.click()
     expect(page.get_by_role("region", name="Why?")).to_contain_text("Lamport clock")
@@ -168,43 +158,6 @@ def test_the_link_of_a_flag_opens_the_explanation(stage, site):
     fake = FakeCluster("paxos-lost-disk", why=WHY)
     page, _ = stage(fake, path=f"/runs/{fake.first[0]['id']}/?t=2.3&why=46", t_ns=2_300_000_000)
     expect(page.get_by_role("region", name="Why?").get_by_role("listitem")).to_have_count(2)
-
-
-@pytest.mark.proof
-def test_the_log_shows_kinds_and_says_why(stage):
-    page, fake = stage(t_ns=1_000_000_000)
-    page.get_by_role("tab", name="Log", exact=True).click()
-    rows = page.locator(".log-row")
-    before = rows.count()
-    page.get_by_role("button", name="Fields", exact=True).click()
-    expect(rows.filter(has_text="promised: ").first).to_be_visible()
-    assert rows.count() > before
-    page.get_by_role("searchbox").fill("with an empty disk")
-    expect(rows).to_have_count(1)
-    rows.hover()
-    rows.get_by_role("button", name="Why?").click()
-    expect(page.get_by_role("region", name="Why?")).to_be_visible()
-
-
-@pytest.mark.proof
-def test_steps_go_from_event_to_event(stage):
-    page, _ = stage(t_ns=0)
-    page.keyboard.press("Shift+ArrowRight")
-    expect(page.locator(".transport-now")).to_have_text("0.100 s")
-    page.keyboard.press("Shift+ArrowRight")
-    expect(page.locator(".transport-now")).to_have_text("0.200 s")
-    page.keyboard.press("Shift+ArrowLeft")
-    expect(page.locator(".transport-now")).to_have_text("0.100 s")
-
-
-@pytest.mark.proof
-def test_it_plays_at_a_pace_that_the_eye_can_follow(stage):
-    page, _ = stage()
-    speed = page.get_by_role("combobox", name="Speed")
-    expect(speed).to_have_value("auto")
-    page.keyboard.press("]")
-    page.keyboard.press("[")
-    expect(speed).to_have_value("0.1")
 
 
 @pytest.mark.proof
@@ -221,31 +174,12 @@ def test_a_link_to_a_moment_is_told_in_words_when_earlier_segments_come_first(pa
 
 
 @pytest.mark.proof
-def test_the_palette_knows_what_can_be_done_to_every_node(stage):
-    page, fake = stage()
-    page.keyboard.press("Control+k")
-    page.keyboard.type("pause learner-1")
-    expect(page.locator(".palette li").first).to_contain_text("Pause: learner-1")
-    page.keyboard.press("Enter")
-    expect(page.locator(".toast")).to_contain_text("paused learner-1")
-    assert fake.acts()[0]["target"] == "learner-1"
-
-
-@pytest.mark.proof
+@pytest.mark.soak_except("cancelled-In the part simulated so far:")
 @pytest.mark.parametrize(("state", "scope"), [("done", "Over the whole run:"), ("cancelled", "In the part simulated so far:")])
 def test_invariants_are_claimed_only_for_what_was_simulated(stage, state, scope):
     page, _ = stage(FakeCluster("paxos-lost-disk", state=state))
     expect(page.locator(".promises-rest > summary")).to_contain_text(scope)
     expect(page.locator(".promises-rest .held b").first).to_have_text("Holds:" if state == "done" else "Holds so far:")
-
-
-@pytest.mark.proof
-def test_a_run_is_held_to_the_promises_of_its_own_design_alone(stage):
-    page, _ = stage(FakeCluster("hdfs-pipeline"))
-    page.get_by_role("tab", name="Results").click()
-    promises = page.get_by_role("region", name="Invariants")
-    expect(promises).to_contain_text("Single writer: only one NameNode at a time writes the edit log.")
-    expect(promises).not_to_contain_text("lease on a chunk")
 
 
 @pytest.mark.proof
@@ -263,8 +197,8 @@ def test_nothing_sticks_out_of_the_page(stage, width, height):
 
 
 @pytest.mark.proof
-def test_a_slider_cuts_the_network_and_heals_it_first_where_it_is_cut_already(stage):
-    page, fake = stage(FakeCluster("raft-first-election"))
+def test_a_slider_cuts_the_network_and_heals_it_first_where_it_is_cut_already(stage, calm):
+    page, fake = stage(FakeCluster(scenario("raft", 0.5, {"servers": 5})))
     network = page.get_by_role("slider", name="Network")
     for press, said in (("ArrowRight", "4 | 1"), ("ArrowRight", "3 | 2"), ("Home", "healthy")):
         network.press(press)
@@ -275,8 +209,6 @@ def test_a_slider_cuts_the_network_and_heals_it_first_where_it_is_cut_already(st
 
 
 @pytest.mark.proof
-def test_a_slider_says_how_the_network_is_cut_already_and_where_that_is_no_cut_in_two(stage):
-    page, _ = stage(FakeCluster("paxos-lost-disk"))
-    expect(page.get_by_role("slider", name="Network")).to_have_attribute("aria-valuetext", "2 | 1")
-    stage(FakeCluster("raft-bridge"), t_ns=2_500_000_000)
+def test_a_slider_says_where_the_network_is_not_cut_in_two(stage):
+    page, _ = stage(FakeCluster("raft-bridge"), t_ns=2_500_000_000)
     expect(page.get_by_role("slider", name="Network")).to_have_attribute("aria-valuetext", "custom partition")

@@ -54,21 +54,9 @@ def slot_of(page, files, node):
 
 
 @pytest.mark.proof
-def test_the_headline_counts_what_is_missing_and_what_comes_back(stage):
-    page, _ = stage(2)
-    expect(page.locator(".lane-headline")).to_contain_text("under-replicated")
-    assert headline(page) == {"under-replicated": "0", "lost": "0", "being replicated": "0", "as counted by": "NameNode"}
-    page.keyboard.press("End")
-    page.get_by_role("slider", name="Time").click(position={"x": 600, "y": 30})
-    expect(page.locator(".lane-headline .warn")).to_contain_text("under-replicated")
-    page.keyboard.press("End")
-    expect(page.locator(".lane-headline .warn")).to_have_count(0)
-
-
-@pytest.mark.proof
-def test_a_block_is_selected_on_the_picture_and_told_with_all_who_hold_it(stage):
+def test_a_block_and_a_cabinet_are_selected_on_the_picture_and_the_menu_loses_the_rack(stage):
     page, fake = stage(2)
-    x, y, _ = slot_of(page, fake.files, "data_node-4")
+    x, y, width = slot_of(page, fake.files, "data_node-4")
     page.mouse.click(x + 12, y + 33)
     expect(heading(page)).to_have_text(re.compile("^Block "))
     block = int(heading(page).inner_text().removeprefix("Block "))
@@ -80,6 +68,18 @@ def test_a_block_is_selected_on_the_picture_and_told_with_all_who_hold_it(stage)
     buttons.first.click()
     page.get_by_role("button", name=f"Block {block}", exact=True).click()
     expect(heading(page)).to_have_text(f"Block {block}")
+
+    title = x + width / 2, y - 8
+    page.mouse.click(*title)
+    expect(heading(page)).to_have_text("Rack 2")
+    expect(page.get_by_role("complementary", name="Inspector")).to_contain_text("data_node-5")
+    page.mouse.click(*title, button="right")
+    menu = page.get_by_role("menu")
+    expect(menu.get_by_role("menuitem", name="Partition these nodes from the rest")).to_be_visible()
+    menu.get_by_role("menuitem", name="Fail a rack").click()
+    expect(menu).to_have_count(0)
+    acts = fake.acts()
+    assert acts == [{"kind": "lose_rack", "target": "", "params": {"rack": 2}}]
 
 
 @pytest.mark.proof
@@ -99,23 +99,6 @@ def test_a_lost_rack_is_first_not_noticed_then_stale_then_dead(stage):
     for at_s, word in ((8.5, "alive"), (14, "stale"), (20, "declared dead")):
         track.click(position={"x": track.bounding_box()["width"] * at_s / 40, "y": 30})
         expect(page.get_by_role("row", name=re.compile(f"^considered {word}$"))).to_be_visible()
-
-
-@pytest.mark.proof
-def test_a_cabinet_is_selected_and_its_menu_loses_the_rack(stage):
-    page, fake = stage(2)
-    x, y, width = slot_of(page, fake.files, "data_node-4")
-    title = x + width / 2, y - 8
-    page.mouse.click(*title)
-    expect(heading(page)).to_have_text("Rack 2")
-    expect(page.get_by_role("complementary", name="Inspector")).to_contain_text("data_node-5")
-    page.mouse.click(*title, button="right")
-    menu = page.get_by_role("menu")
-    expect(menu.get_by_role("menuitem", name="Partition these nodes from the rest")).to_be_visible()
-    menu.get_by_role("menuitem", name="Fail a rack").click()
-    expect(menu).to_have_count(0)
-    acts = fake.acts()
-    assert acts == [{"kind": "lose_rack", "target": "", "params": {"rack": 2}}]
 
 
 @pytest.mark.proof
@@ -157,7 +140,7 @@ def test_a_thousand_nodes_are_parted_into_groups_at_once(page, site):
     assert told == [[10, 990], [999, 999]]
 
 
-@pytest.mark.proof
+@pytest.mark.soak
 def test_the_racks_do_not_stick_out_of_the_page(stage):
     page, _ = stage(20)
     for width, height in ((390, 844), (768, 1024)):

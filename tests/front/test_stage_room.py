@@ -1,6 +1,4 @@
-"""Stage layout: the canvas fills the space between the verdict strip and the transport bar, title and tabs share a row, and charts have
-their own tab.
-"""
+"""Stage layout: the canvas fills the space between the verdict strip and the transport bar, and title and tabs share a row."""
 
 import pytest
 from playwright.sync_api import expect
@@ -33,7 +31,7 @@ def edges(page, selector):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("size0-run", "size2-comparison")
+@pytest.mark.soak_except("size2-comparison")
 @pytest.mark.parametrize("lanes", [TWO[:1], TWO], ids=["run", "comparison"])
 @pytest.mark.parametrize("size", [(1440, 900), (1920, 1080), (1200, 700)])
 def test_canvas_fills_space_between_verdict_and_transport_bar(stage, size, lanes):
@@ -47,16 +45,7 @@ def test_canvas_fills_space_between_verdict_and_transport_bar(stage, size, lanes
 
 
 @pytest.mark.proof
-def test_charts_appear_only_on_their_tab(stage):
-    page = stage(1440, 900)
-    expect(page.locator(".chart")).to_have_count(0)
-    page.keyboard.press("2")
-    expect(page.get_by_role("tab", name="Charts")).to_have_attribute("aria-selected", "true")
-    expect(page.locator(".chart").first).to_be_visible()
-
-
-@pytest.mark.proof
-@pytest.mark.soak_except("1440-True", "900-False")
+@pytest.mark.soak_except("1440-True")
 @pytest.mark.parametrize(("width", "shared"), [(1440, True), (900, False), (390, False)])
 def test_title_and_tabs_share_a_row_on_wide_screens(stage, width, shared):
     page = stage(width, 844)

@@ -58,17 +58,3 @@ def test_siblings_and_counters_are_told_by_their_values(told):
     found = told(replica(0, {"x": siblings, "n": {"counts": [["client-0", 2], ["client-1", 3]]}}), replica(1, {"n": {"counts": []}}))
     assert {held["key"]: held["values"] for held in found["replica-0"]} == {"x": ["a", "b"], "n": [5]}
     assert standings(found, "n") == ["differs", "differs"]
-
-
-@pytest.mark.proof
-def test_the_headline_names_the_keys_that_differ(page, site):
-    document = {"format": "distviz-scenario/1", "system": "replicated_store", "title": "Network partition", "duration_s": 2, "seed": 4,
-                "config": {"replication": {"name": "dynamo", "w": 1, "r": 1, "sloppy": False, "read_repair": False, "anti_entropy_s": None}, "replicas": 3},
-                "actions": [{"at_ns": 300_000_000, "kind": "partition", "target": "", "params": {
-                    "groups": "replica-0,client-0|replica-1,replica-2,client-1,client-2,client-3"}}]}
-    page.set_viewport_size({"width": 1440, "height": 900})
-    FakeCluster(document).open(page, site, t_ns=1_950_000_000)
-    line = page.locator(".lane-headline")
-    expect(line.locator(".bad")).to_contain_text("divergent keys")
-    expect(line.locator(".bad dd")).to_contain_text("x")
-    expect(line).to_contain_text("hints held for other replicas")

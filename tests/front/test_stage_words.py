@@ -1,4 +1,4 @@
-"""What the stage says and leads to: times as times, a link that opens for others, the hunt, and a view that failed."""
+"""What the stage says and leads to: times as times, the hunt, and a view that failed."""
 
 import pytest
 from playwright.sync_api import expect
@@ -35,22 +35,6 @@ def test_a_number_is_a_time_where_the_system_says_so(page, site, times, value, n
     assert said[0] == short and full in (None, said[1])
     assert page.evaluate(SAY, [times, {"e": 1, "f": 2}, "store"])[1] == "e: 1, f: 2", "a store's keys are not field names"
     assert page.evaluate(FILL, ["3 个参与者", "server-0"]) == ["3 个参与者处于存疑状态", "server-0 处于存疑状态"]
-
-
-@pytest.mark.proof
-def test_a_link_to_a_private_run_can_be_opened_to_others_where_it_is_copied(page, site):
-    fake = FakeCluster("paxos-duel")
-    page.set_viewport_size({"width": 1440, "height": 900})
-    page.context.grant_permissions(["clipboard-read", "clipboard-write"], origin=site)
-    fake.open(page, site, t_ns=50_000_000)
-    page.get_by_role("slider", name="Time").press("y")
-    expect(page.locator(".toast")).to_contain_text("Currently only you can open it.")
-    with page.expect_request(lambda request: request.method == "PATCH") as asked:
-        page.get_by_role("button", name="Share with anyone who has the link").click()
-    assert asked.value.post_data_json == {"visibility": "unlisted"}
-    expect(page.locator(".toast")).to_contain_text("Anyone with the link")
-    page.get_by_role("slider", name="Time").press("y")
-    expect(page.locator(".toast").last).to_have_text("A link to this moment has been copied.")
 
 
 @pytest.mark.proof

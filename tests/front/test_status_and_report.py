@@ -12,7 +12,7 @@ from simulator.reports.run import run_report
 from simulator.scenarios import library
 from simulator.scenarios.document import with_config
 from tests.front import status_audit
-from tests.front.scenario_rows import sample_scenarios, split_seeds
+from tests.front.scenario_rows import split_seeds
 from tests.front.status_cases import CASES
 from tests.front.status_line import Recorded, S, lines, load, recorded
 from tests.front.status_recount import BLUE, RED
@@ -94,7 +94,7 @@ def assert_contrast_agrees(page, site, runs: list[Recorded]) -> str:
     return line["words"]
 
 
-@pytest.mark.proof_rows("hung database")
+@pytest.mark.proof_rows("hung database", "dead letters", "database behind threads", "function at its limit", "lost requests", "SYN flood")
 @pytest.mark.parametrize("name", CASES)
 def test_status_names_a_failure_and_agrees_with_its_report_and_trace(page, site, name):
     document, at_s, tone, pattern = CASES[name]
@@ -116,13 +116,15 @@ def test_requests_lost_to_the_home_pages_crash_are_not_an_overload(page, site):
     assert comparison_report({"A": runs[0].result, "B": runs[1].result}).headline.startswith("B keeps up, unlike A: ")
 
 
-@pytest.mark.parametrize("key", sample_scenarios("architecture-retry-storm", "fan-out"))
+@pytest.mark.proof
+@pytest.mark.soak_except("architecture-retry-storm", "fan-out", "raft-first-election")
+@pytest.mark.parametrize("key", library.builtin())
 def test_status_agrees_with_the_report_after_random_actions(page, site, key):
     document = library.builtin()[key]
     assert_consistent(page, site, recorded(key, random_journal(document, document.seed)))
 
 
-@pytest.mark.parametrize("seed", split_seeds(proof=[0, 1], soak=[2, 3, 4, 5]))
+@pytest.mark.parametrize("seed", split_seeds(proof=[0], soak=[1, 2, 3, 4, 5]))
 def test_contrast_agrees_with_the_comparison_after_random_actions(page, site, seed):
     journal = random_journal(library.builtin()["one-slow-server"], seed)
     assert_contrast_agrees(page, site, [with_strategy(name, journal) for name in ("round_robin", "peak_ewma", "least_connections")])

@@ -32,6 +32,7 @@ def test_audit_detects_wrong_severity_and_wrong_figures():
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("0.01")
 @pytest.mark.parametrize("errors", [0.01, 0.5])
 def test_status_does_not_flap_at_a_failure_rate_threshold(page, site, errors):
     document = CASES["errors"][0]
@@ -43,6 +44,7 @@ def test_status_does_not_flap_at_a_failure_rate_threshold(page, site, errors):
 
 
 @pytest.mark.proof
+@pytest.mark.soak_except("dead letters", "SYN flood")
 @pytest.mark.parametrize(
     ("name", "said"),
     [
@@ -128,6 +130,7 @@ def test_dead_consumer_suggests_restart(page, site):
     assert (before["leader"], after["leader"], after["remedy"]) == (None, None, "Restart consumer-1")
 
 
+@pytest.mark.soak_except("raft-3-config0-2", "replicated_log-10-config7-2", "load_balancer-20-config11-2", "architecture-10-config12-2")
 @pytest.mark.parametrize("seed", split_seeds(proof=[2], soak=[3, 4]))
 @pytest.mark.parametrize(
     ("system", "duration_s", "config"),
@@ -153,6 +156,7 @@ def test_default_config_is_never_reported_unhealthy(page, site, system, duration
     assert [line["words"] for line in said if line["tone"] != BLUE][:3] == []
 
 
+@pytest.mark.soak_except("raft-6-2", "replicated_log-15-2", "sharded_files-40-2")
 @pytest.mark.parametrize("seed", split_seeds(proof=[2], soak=[3]))
 @pytest.mark.parametrize(
     ("system", "duration_s"),

@@ -49,9 +49,12 @@ def test_story_plays_beat_by_beat_and_ends_with_an_action(page, stage):
     expect(panel.get_by_role("button", name="Crash server-2")).to_be_visible()
 
 
-def test_next_during_playback_skips_to_the_beat(page, stage):
+def test_playback_to_the_next_beat_is_cancelled_by_pause_and_skipped_by_next(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")
+    next_button(page).click()
+    page.get_by_role("button", name="Pause").click()
+    expect(next_button(page)).to_be_visible()
     page.keyboard.press("t")
     page.get_by_role("button", name="Skip").click()
     expect(page.locator(".transport-now")).to_have_text("0.500 s")
@@ -62,24 +65,13 @@ def test_next_during_playback_skips_to_the_beat(page, stage):
     expect(present(page)).to_contain_text("All servers are busy.")
 
 
-def test_reduced_motion_jumps_to_the_next_beat(page, stage):
+def test_reduced_motion_jumps_to_the_next_beat_and_beats_are_marks_on_the_scrubber(page, stage):
     page.emulate_media(reduced_motion="reduce")
     stage()
     next_button(page).click()
     expect(page.locator(".transport-now")).to_have_text("0.500 s")
     expect(present(page)).to_contain_text("All servers are busy.")
 
-
-def test_pause_cancels_playback_to_next_beat(page, stage):
-    stage()
-    page.get_by_role("combobox", name="Speed").select_option("0.001")
-    next_button(page).click()
-    page.get_by_role("button", name="Pause").click()
-    expect(next_button(page)).to_be_visible()
-
-
-def test_beats_are_marks_on_the_scrubber(page, stage):
-    stage()
     marks = page.locator(".story-mark")
     expect(marks).to_have_text(["1Round robin", "2The queue grows", "3Your turn"])
     marks.nth(1).click()
@@ -115,6 +107,7 @@ def test_the_last_beat_may_open_a_comparison(page, site, stage):
     page.wait_for_url("**/compare/new/")
 
 
+@pytest.mark.soak
 def test_a_phone_shows_one_beat_at_a_time(page, stage):
     page.set_viewport_size({"width": 390, "height": 844})
     stage(t_ns=S)

@@ -191,6 +191,7 @@ def test_an_edited_scenario_is_sent_with_the_same_choices(page: Page, site: Site
     assert bodies == [{"load": 2, "seeds": None, "proxy": None, "strategies": []}]
 
 
+@pytest.mark.soak_except("apart")
 @pytest.mark.parametrize(
     ("values", "labelled"),
     [((0.1,) * 10 + (0.26,) * 40 + (0.1,) * 10, 2), ((0.02, 0.3) * 30, 0), ((None,) * 60, 1)],

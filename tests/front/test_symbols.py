@@ -173,7 +173,7 @@ def test_the_picture_draws_a_kind_alike_in_every_run(page, site):
 
 
 @pytest.mark.proof
-@pytest.mark.soak_except("raft-stale-read", "store-split-brain")
+@pytest.mark.soak_except("raft-stale-read")
 @pytest.mark.parametrize("key", MOMENTS)
 def test_the_legend_is_short_and_unfolds(page, site, key):
     probe = Probe(page, site, key)

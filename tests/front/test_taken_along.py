@@ -60,27 +60,30 @@ def test_svg_export_keeps_text_as_text_elements(stage):
     assert len(list(root.iter(f"{SVG}circle"))) > 20, "queues and requests are drawn"
 
 
-@pytest.mark.soak_except("raft-first-election", "hdfs-lost-rack")
+@pytest.mark.soak_except("raft-first-election")
 @pytest.mark.parametrize("key", [RAFT, STORE, FILES, "paxos-duel", "commit-crash-all-voted-yes"])
-def test_the_svg_of_a_protocol_names_its_nodes(stage, key):
+def test_the_svg_of_a_protocol_names_its_nodes_and_that_of_the_space_time_tab_is_its_diagram(stage, key):
     fake = FakeCluster(key)
     page = stage(fake)
     named = " ".join(texts(saved_svg(page)))
     nodes = [node["id"] for node in fake.first[0]["nodes"]]
     assert all(node in named or node.rpartition("-")[2] in named for node in nodes)
 
-
-def test_space_time_tab_exports_its_diagram(stage):
-    page = stage(FakeCluster(RAFT))
     page.get_by_role("tab", name="Space-time").click()
     expect(page.locator(".spacetime-canvas")).to_be_visible()
     assert "Space-time diagram" in saved_svg(page).findtext(f"{SVG}desc")
 
 
-def test_gif_export_has_requested_length_and_distinct_frames(stage):
+def test_gif_export_refuses_a_long_clip_and_has_requested_length_and_distinct_frames(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "clip (GIF)")
     dialog = page.get_by_role("dialog", name="Export a clip")
+    dialog.get_by_label("Speed").select_option("0.02")
+    dialog.get_by_label("From (s)").fill("0")
+    dialog.get_by_label("To (s)").fill("4")
+    dialog.get_by_role("button", name="Save as GIF").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("The clip would last 200 s, but")
+
     for label, value in (("From (s)", "1"), ("To (s)", "3")):
         dialog.get_by_label(label).fill(value)
     dialog.get_by_label("Speed").select_option("1")
@@ -95,14 +98,3 @@ def test_gif_export_has_requested_length_and_distinct_frames(stage):
     assert {frame["ms"] for frame in frames[:-1]} == {80} and len({frame["digest"] for frame in frames}) == 25
     assert frames[0]["corner"] == [0xF5, 0xF6, 0xF8], "the colours are those of the page"
     assert len(content) < 1_000_000
-
-
-def test_too_long_clip_shows_error_in_dialog(stage):
-    page = stage(FakeStage([("", SERVERS)]))
-    asked(page, "clip (GIF)")
-    dialog = page.get_by_role("dialog", name="Export a clip")
-    dialog.get_by_label("Speed").select_option("0.02")
-    dialog.get_by_label("From (s)").fill("0")
-    dialog.get_by_label("To (s)").fill("4")
-    dialog.get_by_role("button", name="Save as GIF").click()
-    expect(dialog.get_by_role("alert")).to_contain_text("The clip would last 200 s, but")

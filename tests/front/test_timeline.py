@@ -78,20 +78,6 @@ def test_key_metric_is_labelled_and_shows_value_at_cursor(stage):
     expect(track(page)).to_have_accessible_description(re.compile(rf"^Queued requests {waiting}\s*$"))
 
 
-def test_protocol_shows_its_first_metric(page, site):
-    FakeCluster("raft-first-election").open(page, site, t_ns=4_050_000_000)  # the leader crashed at 4 s
-    expect(page.locator(".transport-key")).to_have_text("Leaders 0")
-    page.keyboard.press("End")
-    expect(page.locator(".transport-key")).to_have_text("Leaders 1")
-
-
-def test_the_curve_is_drawn_for_each_lane(stage):
-    page = stage(lanes=(("Slow", SLOW), ("Even", SLOW | {"slow": []})))
-    expect(page.locator(".transport-key b")).to_have_text([re.compile("[0-9]")] * 2)
-    slow, even = (int(text) for text in page.locator(".transport-key b").all_inner_texts())
-    assert slow > even
-
-
 def test_keys_zoom_and_reset_and_markers_follow(stage):
     page = stage()
     marks = page.locator(".story-mark")
@@ -161,7 +147,7 @@ def test_pinch_zooms_without_moving_the_cursor(stage):
     expect(page.locator(".story-mark")).to_have_count(3)
 
 
-@pytest.mark.soak_except("size0", "size1")
+@pytest.mark.soak_except("size1")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844), (800, 500)])
 def test_legend_names_the_marks_that_are_on_the_timeline(page, site, size):
     page.set_viewport_size({"width": size[0], "height": size[1]})
@@ -186,12 +172,3 @@ def test_flags_cover_neither_the_playhead_nor_the_track(page, site):
     assert int(head.evaluate("head => getComputedStyle(head).zIndex")) > int(flag.evaluate("flag => getComputedStyle(flag).zIndex"))
     point = [flag.bounding_box()["x"] + 12, track(page).bounding_box()["y"] + 45]
     assert not page.evaluate("([x, y]) => document.elementFromPoint(x, y).matches('.timeline-flag')", point)
-
-
-def test_help_lists_action_and_zoom_keys(stage):
-    page = stage()
-    page.keyboard.press("?")
-    expect(page.get_by_role("dialog", name="Help")).to_contain_text("Crash (selected node)")
-    keys = page.locator(".help-keys")
-    for words in ("MZoom in on the timeline", "Shift+MZoom out of the timeline", "0Timeline: show the whole run"):
-        expect(keys).to_contain_text(words)

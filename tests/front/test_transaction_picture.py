@@ -64,6 +64,9 @@ def share_a_read(history, first, second):
     return any(step[0] == "r" and step[1] in written and step in history[first]["result"] for step in history[second]["result"])
 
 
+@pytest.mark.soak_except(
+    "store-write-skew-snapshot-expected0", "store-lost-update-read_committed-expected2", "store-lost-update-serializable-expected4"
+)
 @pytest.mark.parametrize(
     ("key", "isolation", "expected"),
     [
@@ -140,6 +143,7 @@ def test_overdue_decision_is_in_doubt_although_the_coordinator_is_up(page, site)
     assert any("in doubt" in text for ms in range(400, 1000, 30) for text in probe.look(DESK, ms / 1000)["texts"])
 
 
+@pytest.mark.soak_except("lists")
 @pytest.mark.parametrize("workload", ["registers", "lists", "transfers", "on_call"])
 def test_every_workload_stays_readable_under_random_faults(page, site, workload):
     config = {"keys": 11, "think_ms": 20, "nemesis": {"rate_per_s": 8, "mean_duration_ms": 200}}
