@@ -120,7 +120,6 @@ def test_7b_an_upstream_that_was_not_read_gets_no_patch():
     assert run("7b", "--patch", "fix.patch")[0] == 2 and not Path("fix.patch").exists()
 
 
-@pytest.mark.soak
 def test_8_an_invented_ingress_controller_gets_no_verdict_and_no_fix():
     _status, result = run("8")
     entrance = next(row for row in result["rows"] if "entrance" in row["title"])
@@ -143,7 +142,6 @@ def test_9b_envoy_gets_a_longer_route_timeout():
     assert float(re.search(r"\+timeout: (\d+)s", "\n".join(changed))[1]) > 20 and result["is_solved"]
 
 
-@pytest.mark.soak
 def test_9c_clients_of_one_network_are_spread():
     result, changed = run_fix("9c")
     assert changed == ["-ip_hash;", "+hash $remote_addr consistent;"] and get_share(result, "settings", "none") == 0
