@@ -1,4 +1,4 @@
-"""Several pools, routes and guessed inputs on the pages of a stress test and a search. See also tests/browser/test_pools_page.py."""
+"""Several pools, routes and guessed inputs on the pages of a stress test and a search."""
 
 import re
 from dataclasses import replace

@@ -14,11 +14,9 @@ ROOT = Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "docs" / "examples"
 
 
-def executed(name: str, last_cell: str = "") -> dict[str, dict[str, str]]:
+def executed(name: str) -> dict[str, dict[str, str]]:
     """The result of each cell by its id, as {MIME type: text}. Fails if a cell raises, warns or prints."""
     notebook = nbformat.read(EXAMPLES / f"{name}.ipynb", as_version=4)
-    if last_cell:
-        del notebook.cells[[cell.id for cell in notebook.cells].index(last_cell) + 1 :]
     with TemporaryDirectory() as folder:
         kernels = AsyncKernelManager(kernel_spec_manager=KernelSpecManager(kernel_dirs=[]), transport="ipc", ip=f"{folder}/kernel")
         environment = {key: value for key, value in os.environ.items() if not key.startswith(("DJANGO_", "PYTEST_"))}

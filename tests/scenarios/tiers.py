@@ -4,22 +4,6 @@ from collections.abc import Container, Iterable
 
 import pytest
 
-ONE_PER_SYSTEM = (
-    "architecture-outbox",
-    "commit-one-transaction",
-    "edge-qos-2-forgot",
-    "federated-old-answer",
-    "hdfs-pipeline",
-    "log-high-watermark",
-    "long-pause",
-    "mapreduce-crashing-record",
-    "multi-paxos-gap",
-    "paxos-lost-disk",
-    "raft-lease-and-clock",
-    "store-sequential",
-)
-"""A cheap scenario of each system."""
-
 
 def mark_rows(keys: Iterable[str], proofs: Container[str]) -> list:
     """Parameter values: the keys in `proofs` are proofs, and the others belong to the soak."""
