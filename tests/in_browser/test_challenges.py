@@ -31,6 +31,7 @@ def edited(run_id, **fields):
 
 
 @pytest.mark.slow
+@pytest.mark.quick_rows("paxos-duel")
 @pytest.mark.soak_except("commit-bug", "paxos-duel")
 @pytest.mark.parametrize("key", FILES)
 def test_the_solution_passes_and_the_untouched_run_does_not_as_on_a_server(server, key):

@@ -150,6 +150,7 @@ def group_routes() -> dict[str, list[Route]]:
     return groups
 
 
+@pytest.mark.proof_rows("POST stress-tests/", "comparisons")
 @pytest.mark.parametrize("group", group_routes())
 def test_both_sides_give_the_same_replies(group, sides):
     found = [f"{name_route(route)}: {sentence}" for route in group_routes()[group] for sentence in compare_route(route, sides)]

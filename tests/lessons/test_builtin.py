@@ -82,6 +82,7 @@ def check_step(step, translated, runs):
         assert lengths.pop(question["answer"]) <= max(lengths.values()), f"{step['key']}: the right choice is the longest"
 
 
+@pytest.mark.quick_rows("basics", "cap", "replication")
 @pytest.mark.soak_except(*(chapter for chapter in CHAPTERS if chapter not in COSTLY))
 @every_chapter
 def test_every_claim_and_answer_holds_for_every_control_value_in_both_languages(chapter):

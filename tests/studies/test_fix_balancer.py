@@ -137,6 +137,7 @@ def test_a_setup_that_passes_gets_no_fix():
     assert result.passed and not result.fixes and result.candidates == 0 and "nothing to fix" in result.headline
 
 
+@pytest.mark.proof
 def test_an_overload_is_named_and_needs_servers_beyond_its_load():
     found = find(pool(96, 4), "none", seeds=2, fault_s=30, locks=["strategy", "hedging", "health_checks", "ejection", "retries"])
     assert "of the capacity" in found.result.headline and found.result.best == "servers"

@@ -74,6 +74,7 @@ def read_folder(folder) -> dict[str, bytes]:
     return {file.name: file.read_bytes() for file in folder.iterdir()}
 
 
+@pytest.mark.proof
 def test_the_printed_command_applies_the_patch_and_the_stress_test_then_passes(proxy, tmp_path):
     before = read_folder(tmp_path)
     assert as_json("stress", *proxy, *ERRORS)["passed"] is False
@@ -116,6 +117,7 @@ def test_the_exit_code_is_1_if_no_fix_passes(pool):
     assert result.code == 1 and "check the SLO against your service times" in flat(result.out)
 
 
+@pytest.mark.proof
 def test_the_exit_code_is_that_of_the_saved_fix(pool, tmp_path):
     assert call("fix", pool, *TWO_FIXES).code == 0
     saved = call("fix", pool, *TWO_FIXES, "--save-scenario", tmp_path / "fixed.json")
