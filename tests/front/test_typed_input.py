@@ -33,6 +33,14 @@ def test_the_browser_reads_numbers_as_python_does(page: Page, site: Site) -> Non
     assert found == [text if value is None else value for text, _, value in READINGS]
 
 
+@pytest.mark.parametrize(
+    ("bounds", "accepted"), [({"minimum": 1, "maximum": 3}, [1, 2, 3]), ({"exclusiveMinimum": 1, "exclusiveMaximum": 3}, [2])]
+)
+def test_a_bound_is_accepted_unless_it_is_exclusive(page: Page, site: Site, bounds: dict[str, int], accepted: list[int]) -> None:
+    problems = call(page, site, "lib/typed_numbers.js", "numberProblem", [[bounds, value] for value in range(5)])
+    assert [value for value, problem in enumerate(problems) if not problem] == accepted
+
+
 def test_no_page_leaves_a_number_to_the_browser() -> None:
     folders = [ROOT / "static" / "distviz", ROOT / "templates", ROOT / "simulator" / "web" / "templates"]
     files = [file for folder in folders for file in folder.rglob("*") if file.suffix in (".js", ".html")]
