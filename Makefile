@@ -58,6 +58,7 @@ browser-runtime: tools
 
 # Compiles the kernels with Numba too, which takes minutes once. Large runs and experiments are then faster.
 kernels: tools
+	@echo "Compiling the kernels with Numba, unless they are cached. The first time takes minutes."
 	@$(VENV) -c "from simulator.scenarios.kernels import compile_kernels; compile_kernels(numba=True)"
 
 test: tools
@@ -78,6 +79,7 @@ system-python: tools
 
 proof-tools: chromium firefox browser-runtime kernels
 
+# .ci/run sets UNTIL, the time after which no proof starts, in seconds since 1970.
 proof: proof-tools
 	@$(PROOFS) $(NAMED) '--changed-since=$(BASE)' $(if $(ONLY)$(FULL),,--affected-only) $(if $(UNTIL),--until=$(UNTIL)) $(ARGS)
 

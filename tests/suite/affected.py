@@ -108,5 +108,12 @@ def covers(target: str, file: str, systems: Collection[str]) -> bool:
     return target == EVERYTHING or (file.startswith(f"tests/{path}") and system in ("", *systems))
 
 
+def describe_target(target: str) -> str:
+    """The target as a pattern of test ids, such as `tests/front*[raft]`."""
+    path, _at, system = target.partition("@")
+    pattern = path if path.endswith((".py", EVERYTHING)) else f"{path}*"
+    return f"tests/{pattern}[{system}]" if system else f"tests/{pattern}"
+
+
 def _tests(paths: set[str]) -> set[str]:
     return {path.removeprefix("tests/") for path in paths if re.fullmatch(r"tests/(.+/)?test_\w+\.py", path)}

@@ -19,9 +19,10 @@ def pytest_pycollect_makeitem():
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int) -> None:
-    """The tests that were named may all have another marker."""
+    """The tests that were named may all have another marker, or a word may be misspelt."""
     if exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
-        terminalreporter.line("No test matches. Those marked slow, proof or soak run with `make test-slow`, `make proof` or `make soak`.")
+        terminalreporter.line("No test of this command matches. Check the spelling, or try another of these commands:")
+        terminalreporter.line("`make test`, `make test-slow`, `make proof`, `make soak`.")
 
 
 def _mark_fixtures(cases: list[pytest.Function]) -> None:

@@ -6,13 +6,14 @@ from collections.abc import Generator
 from functools import cache, cached_property
 from itertools import groupby
 from pathlib import Path
+from textwrap import shorten
 
 import pytest
 from xdist.scheduler import LoadScopeScheduling
 
 from tests.suite import outcomes
-from tests.suite.affected import covers, rank_targets
-from tests.suite.changes import changes
+from tests.suite.affected import covers, describe_target, rank_targets
+from tests.suite.changes import Changes, changes
 from tests.suite.durations import read_durations
 from tests.suite.importers import Importers
 
@@ -32,12 +33,17 @@ def pytest_configure(config: pytest.Config) -> None:
         config.stash[FACTS] = config.workerinput["selection"]
         return
     found = changes(config.rootpath, config.option.changed_since)
-    if found.complete:
-        header = f"changed files: {len(found.steps[0])} {found.source}"
-    else:
-        header = f"changed files: unknown, because {found.source}; the proofs of the latest commits come first"
-    config.stash[FACTS] = {"header": header, "ranks": rank_targets(found, Importers(config.rootpath)), "outcomes": outcomes.read()}
+    ranks = rank_targets(found, Importers(config.rootpath))
+    config.stash[FACTS] = {"header": _describe(found, ranks), "ranks": ranks, "outcomes": outcomes.read()}
     config.pluginmanager.register(outcomes.Recorder())
+
+
+def _describe(found: Changes, ranks: dict[str, int]) -> list[str]:
+    if not found.complete:
+        return [f"changed files: unknown, because {found.source}", "affected: all proofs, those of the latest commits first"]
+    targets = sorted(ranks, key=lambda target: (ranks[target], target))
+    listed = shorten(" ".join(map(describe_target, targets)), width=300, placeholder=" ...", break_on_hyphens=False)
+    return [f"changed files: {len(found.steps[0])} {found.source}", f"affected: {listed or 'nothing'}"]
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -45,7 +51,7 @@ def pytest_configure_node(node) -> None:
     node.workerinput["selection"] = node.config.stash[FACTS]
 
 
-def pytest_report_header(config: pytest.Config) -> str:
+def pytest_report_header(config: pytest.Config) -> list[str]:
     return config.stash[FACTS]["header"]
 
 
@@ -62,8 +68,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         passed_at = min(last_outcomes.get(case.nodeid, outcomes.NEVER) for case in batches[batch])
         return rank, passed_at, seconds.get(file, 0), file
 
-    wanted = [(rank, file) for rank, file in batches if rank != UNAFFECTED_RANK or not config.option.affected_only]
-    items[:] = [case for batch in sorted(wanted, key=find_place) for case in batches[batch]]
+    unwanted = {(rank, file) for rank, file in batches if rank == UNAFFECTED_RANK and config.option.affected_only}
+    config.hook.pytest_deselected(items=[case for batch in unwanted for case in batches[batch]])
+    items[:] = [case for batch in sorted(batches.keys() - unwanted, key=find_place) for case in batches[batch]]
 
 
 def _group_by_rank_and_file(cases: list[pytest.Item], ranks: dict[str, int], last_outcomes: dict[str, int]) -> dict[tuple, list]:

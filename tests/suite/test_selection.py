@@ -42,7 +42,9 @@ def run_proofs(run, tmp_path):
 def test_the_proofs_of_a_change_run_alone_or_before_the_others(run_proofs, tmp_path):
     (tmp_path / "tests/durations.json").write_text(json.dumps({"tests/test_a.py": 9, "tests/test_b.py": 5, "tests/test_c.py": 1}))
     files = {"a": "def test_a(): pass", "b": SYSTEMS, "c": "def test_c(): pass"}
-    assert list_passed(run_proofs(files, "--affected-only")) == ["test_system[edge]"]
+    output = run_proofs(files, "--affected-only")
+    assert list_passed(output) == ["test_system[edge]"]
+    assert "1 passed, 4 deselected" in output and " tests/*[edge] tests/systems/edge/* " in output
     expected = ["test_system[edge]", "test_c", "test_system[raft]", "test_system[paxos]", "test_a"]
     assert list_passed(run_proofs({}, "--numprocesses=1")) == expected
 
