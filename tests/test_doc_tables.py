@@ -8,6 +8,8 @@ from simulator.engine.system import registered
 from tests import builtin
 from tests.tools import doc_tables
 
+pytestmark = pytest.mark.slow
+
 
 def pages_of(key: str) -> tuple[str, str]:
     """A system's page, and its reference page followed by the tables that it shares."""

@@ -49,6 +49,8 @@ from tests.released.asking import commands
 from tests.released.conftest import tasks_at_once
 from tests.test_tidy import name, tracked
 
+pytestmark = pytest.mark.slow
+
 SITE, DEPLOYED = "http://127.0.0.1:8000", "https://distviz.example"
 OWN = re.compile(r"\bmy[-_]")
 """Anything a reader creates by following an example is named my_something; tests/systems/test_extensions.py creates it too."""
@@ -117,7 +119,6 @@ def missing_files(text: str) -> list[str]:
     return list(dict.fromkeys(found))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("file", PAGES, ids=name)
 def test_links_and_paths_resolve(file):
     assert dead_links(TEXTS[file], file.parent) == []

@@ -10,6 +10,8 @@ from packaging.utils import canonicalize_name
 from distviz.install import UV
 from tests.tools.lock import DEPLOYMENT, RUNTIME, TESTS, declared, pins
 
+pytestmark = pytest.mark.slow
+
 TARGETS = [
     {
         "sys_platform": system.lower(),

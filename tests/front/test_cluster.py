@@ -16,6 +16,8 @@ from tests.front.module_calls import evaluate_json
 from tests.front.synthetic import S
 from tests.front.synthetic_actors import Actors, system
 
+pytestmark = pytest.mark.slow
+
 NEMESIS = {"rate_per_s": 12, "mean_duration_ms": 200}
 RUNS = ["paxos", "multi_paxos", "raft", "two_phase_commit"]
 MOMENTS = 40

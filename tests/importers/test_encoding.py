@@ -12,6 +12,8 @@ from simulator.importers.decoding import CHUNK, Limits, decoded
 from simulator.importers.encoding import detect_encoding
 from simulator.scenarios.mistake import Mistake
 
+pytestmark = pytest.mark.slow
+
 WESTERN = "name,city\nJosé Núñez,Zürich\nÅsa Müller,Besançon\n"
 CHINESE = "姓名,城市\n张三,北京\n李四,上海\n"
 TOO_LARGE = Mistake("file", "Too large.", status=413)

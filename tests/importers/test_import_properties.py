@@ -16,6 +16,8 @@ from tests.importers.importing import imported, outcome
 from tests.importers.traces.generated import requests
 from tests.importers.traces.written import FORMATS, Piece, jaeger, numbered, otlp, zipkin
 
+pytestmark = pytest.mark.slow
+
 EXAMPLES = pytest.mark.parametrize("examples", [12, pytest.param(300, marks=pytest.mark.soak)])
 NAMES = st.sampled_from(["web", "api", "worker", "db", "cache", "queue", "proxy", "clients", "服务", "1"])
 IMAGES = st.sampled_from(["shop", "shop:${TAG:-1}", "postgres:16", "redis", "rabbitmq", "nginx", "grafana/grafana"])

@@ -5,6 +5,8 @@ import pytest
 from tests.importers.compose.diagrams import calls, compose
 from tests.importers.kubernetes.written import cluster, manifest, service, workload
 
+pytestmark = pytest.mark.slow
+
 BY_NAME = ("Guessed from a word", "Guessed from their names", "classified only by a word")
 
 

@@ -16,6 +16,8 @@ from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.go_samples import FILES
 from tests.importers.proxies.reading import SAMPLES
 
+pytestmark = pytest.mark.slow
+
 UNSUPPORTED = [
     ("Caddy's JSON", '{"apps": {"http": {"servers": {"a": {"listen": [":80"]}}}}}'),
     ("Traefik v1", "[entryPoints]\n[backends]\n  [backends.a.loadBalancer]\n"),

@@ -18,6 +18,8 @@ from tests.in_browser.attempts import FILES, attempted, verdict
 from tests.in_browser.native import Worker
 from tests.in_browser.server import after_actions, server_fixture  # noqa: F401
 
+pytestmark = pytest.mark.slow
+
 WITH_BUG = [key for key, raw in FILES.items() if raw["solution"].get("answer")]
 
 
@@ -30,7 +32,6 @@ def edited(run_id, **fields):
     return f"{run_id.partition('.')[0]}.{urlsafe_b64encode(zlib.compress(content)).decode().rstrip('=')}"
 
 
-@pytest.mark.slow
 @pytest.mark.quick_rows("paxos-duel")
 @pytest.mark.soak_except("commit-bug", "paxos-duel")
 @pytest.mark.parametrize("key", FILES)
@@ -44,7 +45,6 @@ def test_the_solution_passes_and_the_untouched_run_does_not_as_on_a_server(serve
         assert found == verdict(server, key, attempted(server, key, attempt), attempt.answer)
 
 
-@pytest.mark.slow
 @pytest.mark.quick_rows("commit-bug")
 @pytest.mark.soak_except("commit-bug", "architecture-pays-twice")
 @pytest.mark.parametrize("key", WITH_BUG)

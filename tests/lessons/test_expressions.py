@@ -5,6 +5,8 @@ import pytest
 from simulator.course.expressions import Evaluator
 from simulator.scenarios.mistake import Mistake
 
+pytestmark = pytest.mark.slow
+
 NAMES = {"rows": [{"items": 3, "tag": {"by": "a"}}, {"items": 1, "tag": None}]}
 
 

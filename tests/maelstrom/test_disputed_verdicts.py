@@ -8,6 +8,8 @@ from tests.maelstrom.transaction_records import transactions
 from tests.maelstrom.workload_driver import answers, complaint, drive, records, workload
 from tests.maelstrom.workload_models import Database, Log
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     "rewrite",

@@ -20,6 +20,8 @@ from simulator.terminal import maelstrom_options
 from simulator.terminal.maelstrom_report import results_document
 from simulator.terminal.management.commands.maelstrom import Command
 
+pytestmark = pytest.mark.slow
+
 SYMPTOMS = {
     "build-echo": ("echo", "but replied with"),
     "build-unique-ids": ("unique_ids", '"n111"'),

@@ -14,6 +14,8 @@ from tests.maelstrom.transaction_records import transactions
 from tests.maelstrom.workload_driver import answers, complaint, drive, workload
 from tests.maelstrom.workload_models import Database
 
+pytestmark = pytest.mark.slow
+
 WEAK = ("read-committed", "read-uncommitted")
 
 

@@ -8,6 +8,8 @@ import pytest
 
 from simulator.parts.copysets import permutation_phase, replication_phase, scatter_width
 
+pytestmark = pytest.mark.slow
+
 NODES, R, FAILED = 100, 3, 5
 TRIPLES = np.array(list(combinations(range(FAILED), R)))
 

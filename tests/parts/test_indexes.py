@@ -16,6 +16,8 @@ from simulator.parts.balancing.strategies import SHARED_CELLS, named
 from simulator.parts.balancing.strategies.caddy_random_choose import fill_slots
 from tests.systems.load_balancer.oracle.scans import find_reference
 
+pytestmark = pytest.mark.slow
+
 KEY = chance.key(1, "strategy")
 
 

@@ -13,6 +13,8 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.wants import chosen, followed, schema_of
 
+pytestmark = pytest.mark.slow
+
 TERM = re.compile(r"(!?)(/?)([\w.*]+)(?:(!=|=|>)([\w,]+))?")
 MAX_EVENTS = 2000
 

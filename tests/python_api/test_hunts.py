@@ -18,6 +18,8 @@ from tests.python_api.commands import command_json
 from tests.terminal.processes import run
 from tests.test_tidy import ROOT
 
+pytestmark = pytest.mark.slow
+
 BUG = {"faulty": "decides_when_in_doubt"}
 USERS_TEST = """
 import distviz

@@ -13,6 +13,8 @@ from tests.runs.import_inputs import QUERIES
 from tests.runs.proxy_inputs import FILES
 from tests.test_tidy import ROOT
 
+pytestmark = pytest.mark.slow
+
 STALE_READ = [
     {"type": "invoke", "process": 0, "f": "write", "value": 1},
     {"type": "ok", "process": 0, "f": "write", "value": 1},

@@ -13,6 +13,8 @@ from simulator.python_api.tables import flattened
 from simulator.scenarios.option_paths import option_paths
 from simulator.scenarios.wants import schema_of
 
+pytestmark = pytest.mark.slow
+
 KEY = "one-slow-server"
 
 

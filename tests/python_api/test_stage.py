@@ -20,6 +20,8 @@ from tests.own_folder import opened
 from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
 from tests.web.html_files import content_of, segments_of
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811
 
 SHORT = {"duration_s": 2, "warm_up_s": 0}

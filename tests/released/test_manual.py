@@ -3,8 +3,12 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.released.conftest import copies
 from tests.released.release import HERE, LAST
+
+pytestmark = pytest.mark.slow
 
 
 def read_settings(manual: Path) -> set[str]:

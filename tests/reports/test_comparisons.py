@@ -30,6 +30,8 @@ from simulator.scenarios.mistake import Mistake
 from tests.reports.compared import balancer, run
 from tests.reports.random_branches import random_journal
 
+pytestmark = pytest.mark.slow
+
 STRATEGIES = ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma", "least_work_left")
 PROTOCOLS = ("paxos-duel", "raft-split-vote", "store-sequential", "store-failover", "commit-one-transaction", "edge-qos-2-forgot")
 FIRST_SEEDS = [str(seed) for seed in range(12)]
@@ -53,7 +55,6 @@ def random_lanes(seed: int) -> dict[str, Result]:
         return {title: run(lane, seed) for title, lane in documents.items()}
 
 
-@pytest.mark.slow
 @pytest.mark.soak_except(*FIRST_SEEDS)
 @pytest.mark.parametrize("seed", range(24))
 def test_the_order_of_the_lanes_does_not_matter(seed):
@@ -66,7 +67,6 @@ def test_the_order_of_the_lanes_does_not_matter(seed):
         assert (other.headline, other.severity, other.table("measures")) == (report.headline, report.severity, report.table("measures"))
 
 
-@pytest.mark.slow
 @pytest.mark.soak_except(*FIRST_SEEDS)
 @pytest.mark.parametrize("seed", range(24))
 def test_a_lane_that_is_worse_in_every_measure_or_ideal_is_never_recommended(seed):
@@ -81,7 +81,6 @@ def test_a_lane_that_is_worse_in_every_measure_or_ideal_is_never_recommended(see
             assert leads != {1}, (winner, rival)
 
 
-@pytest.mark.slow
 def test_the_cure_of_a_retry_storm_is_no_trade_off():
     lanes = {lane["title"]: lane["config"] for lane in library.builtin_scenario("retry-storm").lanes("en")}
     report = distviz.compare("retry-storm", {title: lanes[title] for title in ("Three retries", "Load shedding")}).report
@@ -89,7 +88,6 @@ def test_the_cure_of_a_retry_storm_is_no_trade_off():
     assert report.conditions == "Assumptions: 2× the load from 20 s to 25 s."
 
 
-@pytest.mark.slow
 def test_an_outage_that_decides_has_one_card():
     report = distviz.compare("log-silent-follower").report
     assert "without a success" in report.headline and [finding.kind for finding in report.findings] == ["outage"]

@@ -17,6 +17,8 @@ from simulator.studies.experiment.verdict import findings, verdicts
 from tests.stack import ROOT
 from tests.studies.experiments import finding, ranks, report_of
 
+pytestmark = pytest.mark.slow
+
 STRATEGIES = {"path": "strategy", "values": [{"name": name} for name in ("random", "round_robin", "least_connections")]}
 RATES = {"path": "arrivals.rate_per_s", "values": [80, 120]}
 GROWS = None

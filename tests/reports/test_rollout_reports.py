@@ -15,6 +15,8 @@ from tests.computed_runs import computed
 from tests.front.pod_runs import S, rollout
 from tests.importers.proxies.manifests import deployment, ingress, load, service
 
+pytestmark = pytest.mark.slow
+
 
 def report_on(scenario):
     document = parse(scenario)

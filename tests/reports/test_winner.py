@@ -15,6 +15,8 @@ from simulator.scenarios.document import with_config
 from tests.proof import single_seeds
 from tests.reports.compared import balancer, run
 
+pytestmark = pytest.mark.slow
+
 STRATEGIES = ("random", "round_robin", "least_connections", "power_of_two", "peak_ewma")
 
 

@@ -19,6 +19,8 @@ from tests.extremes.diagrams import service as component
 from tests.extremes.maxima import MAXIMA
 from tests.tools.changed_system import changed_system
 
+pytestmark = pytest.mark.slow
+
 MONTH_S = 30 * 86_400
 NO_DELAY = {"law": "constant", "delay_ms": 0}
 CACHES = [clients(things=100_000), {"kind": "cache", "name": "cache", "target": "app", "instances": 900}, component("app")]

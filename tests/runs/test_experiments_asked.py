@@ -12,7 +12,7 @@ from simulator.scenarios.library import builtin
 from tests.runs.conftest import PROTOCOL
 from tests.runs.test_experiments import DOCUMENT, WANTED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.mark.parametrize(("wrong", "field", "status"), [

@@ -21,6 +21,8 @@ from simulator.scenarios.recordings.prediction import predict
 from simulator.web.runs.document_export import pieces
 from tests.importers.logs.proxy_logs import Setup, haproxy_log, serve, traffic
 
+pytestmark = pytest.mark.slow
+
 COLUMNS = {"arrival_ns": [0, 5], "demand_ns": [3, 3]}
 
 

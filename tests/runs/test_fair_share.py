@@ -12,7 +12,7 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.studies import chunks, turns, worker
 from simulator.runs.studies.creation import create_study
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 DOCUMENT = {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Pool", "duration_s": 2, "config": {}}
 PROCESSES = 3

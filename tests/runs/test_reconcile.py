@@ -15,6 +15,8 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Hunt, Run
 from tests.runs.conftest import BUG, DOCUMENT, PROTOCOL
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def waiting(monkeypatch):

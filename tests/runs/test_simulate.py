@@ -12,6 +12,8 @@ from simulator.scenarios.document import parse
 from simulator.terminal.command import CommandError
 from tests.runs.conftest import DOCUMENT
 
+pytestmark = pytest.mark.slow
+
 LOG = "time,work\n" + "".join(f"{number / 10},{number % 7 + 1}\n" for number in range(100))
 
 

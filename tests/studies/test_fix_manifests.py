@@ -12,6 +12,8 @@ from tests.importers.proxies.manifest_patching import PROBE, import_manifests, w
 from tests.importers.proxies.patching import run_patch
 from tests.studies.fix_searches import find, set_up
 
+pytestmark = pytest.mark.slow
+
 
 def collect_evidence(dropped_before, dropped_after):
     """One strict test with a million requests."""
@@ -53,7 +55,6 @@ def test_a_large_deployment_gets_a_fix():
     assert [change.key for change in fix.changes] == ["pre_stop"]
 
 
-@pytest.mark.slow
 def test_changes_that_only_work_together_make_a_rollout_safe(tmp_path):
     text = write_manifests("strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 100%}}", replicas=2, rest=write_ingress("traefik"))
     document, setup = import_manifests(text)

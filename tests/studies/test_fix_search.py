@@ -17,6 +17,8 @@ from simulator.studies.fix.search.harm import find_harm, require_any_harm
 from simulator.studies.fix.tasks import SETUP, Task, read_task
 from tests.proof import single_seeds
 
+pytestmark = pytest.mark.slow
+
 TESTS = {"none": "first", "crash": "goal", "hang": "goal", "spike": "goal", "storm": "check"}
 SEEDS = {"screen": 1, "search": 2, "confirm": 10}
 FINE, REQUESTS = 0.001, 100_000

@@ -17,6 +17,8 @@ from tests.studies.experiments import report_of
 from tests.studies.metric_samples import JOB, around, cell
 from tests.tools.changed_system import changed_system
 
+pytestmark = pytest.mark.slow
+
 JOBS = {"path": "job", "values": ["word_count", "sort", "grep"]}
 SLOW = {"path": "slow_workers", "values": [0, 1, 2]}
 
@@ -208,7 +210,6 @@ def test_null_lane_option_stays_null_on_axis():
     assert proposed_axes(document, options(document)) == [{"path": "sites.summary_s", "values": [None, 60]}]
 
 
-@pytest.mark.slow
 @pytest.mark.proof_rows("edge")
 @pytest.mark.parametrize("key", STUDIED)
 def test_default_grid_of_every_builtin_scenario_has_a_compared_axis(key):

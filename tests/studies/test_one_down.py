@@ -9,6 +9,8 @@ from simulator.studies.question.trials import Lab, situation
 from tests.reports.compared import balancer
 from tests.systems.architecture.diagrams import at_rate, clients, service
 
+pytestmark = pytest.mark.slow
+
 SMALL, LARGE = {"count": 3}, {"count": 1, "slots": 4}
 ROUTED = [{"name": "api", "share": 9, "group": 1}, {"name": "static", "share": 1, "group": 2}]
 

@@ -17,6 +17,8 @@ from simulator.studies.study import copy_as_json
 from tests.studies.computing import compute_all, compute_stage, plan_study
 from tests.studies.pool_files import CADDY, DATABASE, HAPROXY, NGINX, TRAEFIK
 
+pytestmark = pytest.mark.slow
+
 RETRYING_NGINX = NGINX.replace("        proxy_next_upstream off;\n", "").replace(" max_fails=0", "")
 QUICK = {"tests": ["none", "crash"], "seeds": 2, "fault_s": 3}
 
@@ -132,7 +134,6 @@ def test_one_patch_gives_every_pool_its_own_fix(load, tmp_path, text):
     assert [pool["config"] for pool in list_pools(patched.document)] == fixed
 
 
-@pytest.mark.slow
 def test_a_finished_search_is_concluded_from_what_is_stored(load):
     study = plan_study(FixStudy, load(HAPROXY).document, QUICK)
     results = compute_all(study)
@@ -148,7 +149,6 @@ def test_the_verdict_says_why_nothing_could_be_tried_for_a_pool(load):
     assert reason in conclude(FixStudy, load(text).document).caveat
 
 
-@pytest.mark.slow
 def test_the_command_fails_and_names_the_users_line_if_its_patch_leaves_out_a_pool(tmp_path, capsys):
     upstream = "upstream {0} {{\n  server 10.0.{1}.1:80 max_fails=0;\n  server 10.0.{1}.2:80 max_fails=0;\n}}\n"
     site = "server {{\n  server_name {0}.example;\n  location / {{\n    proxy_pass http://{0};\n    {1}\n  }}\n}}\n"

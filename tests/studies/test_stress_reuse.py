@@ -24,6 +24,8 @@ from simulator.systems.load_balancer.recorded_traffic import read_traffic
 from tests.studies.computing import compute_all, perform, plan_study
 from tests.studies.stress_tables import plan_details, pool
 
+pytestmark = pytest.mark.slow
+
 REPLAY = {"part": "all", "resampled": True, "growth": 1.0, "repeated": True}
 
 

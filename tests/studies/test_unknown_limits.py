@@ -19,6 +19,8 @@ from simulator.studies.question.verdict.report import final_answer, question_rep
 from tests.studies import experiments
 from tests.studies.questions import FORMER_CALIBRATION, answer, finished, pooled, report, scenario, service, single, users
 
+pytestmark = pytest.mark.slow
+
 UNKNOWN_POOL = {"min_pool_size": 4}
 RETRIES = {"timeout_ms": 1000, "tries": 3}
 POOL = "the connection pool from orders to db"

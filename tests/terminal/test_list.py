@@ -11,6 +11,8 @@ from simulator.scenarios.library import builtin
 from simulator.terminal.command import CommandError
 from tests.terminal.screens import as_json, piped, row, shown
 
+pytestmark = pytest.mark.slow
+
 
 def keys(*words) -> list[str]:
     return [entry["key"] for entry in as_json("list", *words)]

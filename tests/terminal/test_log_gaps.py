@@ -15,6 +15,8 @@ from simulator.terminal.page import Page
 from simulator.terminal.screen import Screen
 from simulator.terminal.stress_report import write_stress
 
+pytestmark = pytest.mark.slow
+
 COMBINED = "".join(f'10.1.1.1 - - [14/Dec/2026:09:30:{at // 3:02} +0000] "GET /a HTTP/1.1" 200 2 "-" "x"\n' for at in range(170))
 SAMPLED = "time,duration_ms,sample_rate\n" + "".join(f"{at / 3:.3f},{10 + at % 7},10\n" for at in range(170))
 ZEROS = "time,duration_ms\n" + "".join(f"{at / 3:.3f},0\n" for at in range(170))

@@ -270,6 +270,7 @@ def test_a_page_of_large_rows_ends_early_and_next_continues(visitor, run_of, mon
     assert sorted(row["id"] for page in pages for row in page["results"]) == sorted(made)
 
 
+@pytest.mark.slow
 def test_a_run_that_was_stopped_says_what_can_be_exported(visitor, run_of):
     refused = visitor.get(f"/api/runs/{run_of(who_of(visitor), 2, 'budget').pk}/requests.csv")
     assert refused.status_code == 409 and "stopped early" in refused.json()["error"]

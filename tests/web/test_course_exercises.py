@@ -21,7 +21,7 @@ from tests.web.conftest import who_of
 from tests.web.course_forms import ADD, checked_boxes
 from tests.web.small_course import answer, attempt, course_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 CHAPTER = "build-your-own"
 

@@ -12,7 +12,7 @@ from tests.builtin_rows import load_builtin
 from tests.web.conftest import who_of
 from tests.web.small_course import attempt, course_of, small_course  # noqa: F401  (a fixture)
 
-pytestmark = pytest.mark.usefixtures("db")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db")]
 small = pytest.mark.usefixtures("small_course")
 
 

@@ -9,7 +9,7 @@ from simulator.runs.models import Experiment
 from simulator.runs.scheduling import task_queue
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 BODY = {"document": DOCUMENT, "seeds": 2, "axes": [{"path": "arrivals.rate_per_s", "values": [10, 20]}]}
 
 

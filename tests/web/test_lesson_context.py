@@ -10,6 +10,8 @@ from simulator.web.course import lesson_context
 from simulator.web.course.links import SiteLinks
 from tests.lessons.fixture import CHAPTER
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("order", "crumb", "neighbours"),

@@ -18,6 +18,8 @@ from simulator.web.monitoring import Operators
 from tests.runs.conftest import valkey  # noqa: F401
 from tests.web.conftest import DOCUMENT, who_of
 
+pytestmark = pytest.mark.slow
+
 STRANGER = [(b"host", b"10.0.0.7:8000")]
 
 

@@ -19,7 +19,7 @@ from simulator.web.throttling import Sender
 from tests.stack import ROOT
 from tests.web.conftest import who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 HALL, STUDENTS = "192.0.2.1", 1000
 SAMPLES = {"uuid": str(uuid4()), "int": "0"}

@@ -8,6 +8,8 @@ from hypothesis import strategies as st
 
 from simulator.rendering.spreadsheet import plain, unguarded, write_csv
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     "text",

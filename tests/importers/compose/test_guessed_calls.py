@@ -9,6 +9,8 @@ from simulator.scenarios.document import parse
 from tests.importers.compose.diagrams import calls, compose
 from tests.importers.kubernetes.written import cluster, ingress, manifest, service, workload
 
+pytestmark = pytest.mark.slow
+
 WEB = "web: {image: example/web, ports: ['80:80']}"
 
 

@@ -9,6 +9,8 @@ from tests.importers.compose.diagrams import Imported, calls
 from tests.importers.importing import outcome
 from tests.importers.kubernetes.written import cluster, service, workload
 
+pytestmark = pytest.mark.slow
+
 APP = """
 services:
   app: {image: "tracker:3", depends_on: [db]}

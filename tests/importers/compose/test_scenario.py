@@ -11,6 +11,8 @@ from simulator.scenarios.play import prepare
 from tests.importers.compose.diagrams import SHOP
 from tests.importers.logs.reading import shared
 
+pytestmark = pytest.mark.slow
+
 
 def scenario(text, name="shop.yml"):
     return scenario_of_compose(read_compose(BytesIO(text if isinstance(text, bytes) else text.encode())), name)

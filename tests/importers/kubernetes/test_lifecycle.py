@@ -4,6 +4,8 @@ import pytest
 
 from tests.importers.kubernetes.written import cluster, manifest, service, workload
 
+pytestmark = pytest.mark.slow
+
 REQUEST = {"resources": {"requests": {"cpu": "500m"}}}
 
 

@@ -9,6 +9,8 @@ from simulator.importers import logs
 from simulator.scenarios.mistake import Mistake
 from tests.importers.logs.ambiguous_logs import DAYS, LONG
 
+pytestmark = pytest.mark.slow
+
 
 def told(text: str, mapping=None) -> logs.Recording:
     return logs.read(BytesIO(text.encode()), "log", mapping)

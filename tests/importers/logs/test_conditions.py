@@ -11,6 +11,8 @@ from simulator.scenarios.mistake import Mistake, kept
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import asked, combined, haproxy, s, text_of
 
+pytestmark = pytest.mark.slow
+
 COLUMNS = ["t", "$request", "$upstream_addr", "code", "cluster"]
 FIELDS = {"format": "csv", "time": "t", "path": "$request", "server": "$upstream_addr", "status": "code"}
 

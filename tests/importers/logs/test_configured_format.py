@@ -8,6 +8,8 @@ from simulator.importers import logs, proxies
 from simulator.importers.logs.configured import configured_mapping
 from simulator.scenarios.mistake import Mistake
 
+pytestmark = pytest.mark.slow
+
 NGINX = """http { log_format other '$remote_addr $status'; log_format own %s;
 upstream shop { server 10.0.0.1:80; server 10.0.0.2:80; } server { location / { proxy_pass http://shop; } } }"""
 HAPROXY = "frontend web\n  log-format %s\n  default_backend shop\nbackend shop\n  server s1 10.0.0.1:80\n  server s2 10.0.0.2:80\n"

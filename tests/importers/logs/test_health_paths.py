@@ -10,6 +10,8 @@ from simulator.importers.logs import CurrentSetup, Recording
 from simulator.importers.logs.health_paths import PATHS
 from simulator.systems.load_balancer.config.resilience import HealthChecks
 
+pytestmark = pytest.mark.slow
+
 OWN, OTHER = "10.0.0.1:80", "10.0.9.9:80"
 POOL = CurrentSetup(addresses=(OWN,))
 

@@ -7,6 +7,8 @@ import pytest
 from tests.importers.logs.reading import read
 from tests.importers.logs.written import KINDS, asked, gin, iso
 
+pytestmark = pytest.mark.slow
+
 HAR = KINDS["HAR"]
 
 

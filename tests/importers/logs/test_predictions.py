@@ -15,6 +15,8 @@ from simulator.scenarios.replication import record
 from simulator.studies.experiment.verdict.prediction_interval import interval
 from tests.importers.logs.proxy_logs import Setup, csv_log, haproxy_log, nginx_log, percentile_ms, serve, traffic
 
+pytestmark = pytest.mark.slow
+
 proof = pytest.mark.proof
 
 

@@ -11,6 +11,8 @@ from simulator.scenarios.recordings.demand import Shape
 from tests.importers.logs.played import MS, played
 from tests.proof import fixed_soak_seeds, proof_seeds
 
+pytestmark = pytest.mark.slow
+
 ONE_WORKER = CurrentSetup(workers=1)
 
 

@@ -10,6 +10,8 @@ from simulator.importers.proxies.edits.inert_lines import list_inert_lines
 from simulator.importers.proxies.edits.versions import Version
 from tests.studies.edit.manifests import HOOK, INGRESS, READINESS, ROUTE, SAFE, add_to_spec
 
+pytestmark = pytest.mark.slow
+
 LIVENESS = READINESS.replace("readiness", "liveness")
 ENV = "          env:\n          - name: PAUSE\n            value: '9'\n"
 EDITS = [

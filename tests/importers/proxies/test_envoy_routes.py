@@ -9,6 +9,8 @@ from simulator.importers.proxies.routing import Kind, Request
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.sites import envoy, patch
 
+pytestmark = pytest.mark.slow
+
 OWN = "own response"
 ALL = {"prefix": "/"}
 

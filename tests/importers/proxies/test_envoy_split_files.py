@@ -14,6 +14,8 @@ from tests.importers.proxies.patching import fix_config, run_patch, write_files
 from tests.importers.proxies.reading import read
 from tests.importers.proxies.uploading import import_setup, upload_flat, upload_zip
 
+pytestmark = pytest.mark.slow
+
 BOOTSTRAP = """\
 node: {id: edge, cluster: edge}
 dynamic_resources:
@@ -91,7 +93,6 @@ def test_the_files_are_one_configuration(way, tmp_path):
     assert edit.file.endswith("cds.yaml")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("way", ["bootstrap", "folder", "archive", "no bootstrap"])
 def test_a_patch_changes_the_right_files(way, tmp_path):
     setup = open_files(way, tmp_path)
@@ -103,7 +104,6 @@ def test_a_patch_changes_the_right_files(way, tmp_path):
     assert (after["strategy"], after["retries"]) == (config["strategy"], config["retries"])
 
 
-@pytest.mark.slow
 def test_a_patch_keeps_json_valid_among_yaml_files(tmp_path):
     files = {"lds.yaml": LDS, "rds.json": RESOURCES["xds/rds.json"], "cds.json": json.dumps(yaml.safe_load(CDS), indent=2), "eds.yaml": EDS}
     write_files(tmp_path, files)

@@ -14,6 +14,8 @@ from tests.importers.proxies.nginx_folder import MAIN, SITE, SITES, UPSTREAM
 from tests.importers.proxies.patching import fix_config, run_patch, write_files
 from tests.importers.proxies.uploading import import_setup, upload_flat, upload_zip
 
+pytestmark = pytest.mark.slow
+
 CADDY_SITE = "shop.example {\n\treverse_proxy 10.0.0.1:80 10.0.0.2:80 {\n\t\tlb_policy round_robin\n\t}\n}\n"
 SERVICE = (
     "http:\n  services:\n    shop:\n      loadBalancer:\n        servers:\n"
@@ -56,7 +58,6 @@ def test_a_folder_its_archive_and_its_files_are_one_configuration(name, tmp_path
         assert setups[0].derive().options["retries.try_timeout_ms"] == 7000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_upload", [False, True])
 @pytest.mark.parametrize("name", FOLDERS)
 def test_a_patch_applies_to_the_files_of_the_folder(name, is_upload, tmp_path):

@@ -10,6 +10,8 @@ from simulator.importers import proxies
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import SAMPLES, applied, read
 
+pytestmark = pytest.mark.slow
+
 DUMP = """nginx: the configuration file /etc/nginx/nginx.conf syntax is ok
 # configuration file /etc/nginx/nginx.conf:
 http { include sites-enabled/*; include /etc/nginx/conf.d/*.conf; }

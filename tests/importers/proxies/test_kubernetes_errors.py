@@ -6,6 +6,8 @@ from simulator.importers.kubernetes.hooks import HOOK_FAULTS
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.manifests import ALB, deployment, http_route, ingress, list_reasons, load, read, read_text, service, write
 
+pytestmark = pytest.mark.slow
+
 IMAGE = "registry.example.com/app:1"
 SLEEP = {"preStop": {"sleep": {"seconds": 31}}}
 PROBE = {"httpGet": {"port": "web"}}

@@ -7,6 +7,8 @@ from simulator.scenarios.play import simulate
 from tests.importers.proxies.patching import import_file
 from tests.importers.proxies.sites import caddy, envoy, haproxy, traefik
 
+pytestmark = pytest.mark.slow
+
 NGINX = "upstream app { server a:80 max_fails=0; server b:80; }\nserver { location / { proxy_pass http://app; proxy_next_upstream off; } }"
 FILES = {"nginx": NGINX, "haproxy": haproxy(), "caddy": caddy(), "traefik": traefik(), "envoy": envoy()}
 OUTAGE = {

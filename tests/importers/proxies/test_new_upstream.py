@@ -17,6 +17,8 @@ from tests.validation.rig.programs import START_S, find, running, wait_for_port
 from tests.validation.rig.proxy import ARGUMENTS
 from tests.validation.setups import HOST
 
+pytestmark = pytest.mark.slow
+
 SITES = {
     "headers and redirects": """
         +upstream backend_pool {

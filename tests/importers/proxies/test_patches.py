@@ -15,6 +15,8 @@ from tests.importers.proxies.patching import fix_config, import_file, patch_file
 from tests.importers.proxies.reading import read, scenario, servers
 from tests.importers.proxies.wanted_changes import FILES
 
+pytestmark = pytest.mark.slow
+
 LAYOUTS = {
     "nginx": (
         ("least connections", "statuses", "max_fails"),

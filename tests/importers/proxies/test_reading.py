@@ -10,6 +10,8 @@ from simulator.importers import proxies
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import SAMPLES, applied, drop_names, option, read, scenario, servers, statuses
 
+pytestmark = pytest.mark.slow
+
 EXPECTED = {
     "nginx": (
         {
@@ -85,7 +87,6 @@ def test_sample_gives_its_options_and_keeps_no_secret(product):
     assert not re.search(r"hunter2|198\.51", json.dumps([drop_names(document), proxies.report_of(document, str)]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -218,7 +219,6 @@ def test_current_setup_names_the_active_servers_as_the_log_does():
     assert read(POOL % "hash $request_uri consistent;").current().hash == "nginx_uri"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("product", SAMPLES)
 @pytest.mark.parametrize(
     "save",

@@ -8,6 +8,8 @@ from simulator.importers import proxies
 from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import read
 
+pytestmark = pytest.mark.slow
+
 POOLS = "upstream app { server 192.0.2.1; }\nupstream reports { server 192.0.2.2; }\n"
 DECOY = "server { set $t app; set $h app; location / { proxy_pass http://$t; proxy_read_timeout 3s; } }\n"
 SLOW = "proxy_read_timeout 300s;"

@@ -10,6 +10,8 @@ from tests.importers.proxies.patching import fix_config, import_file
 from tests.importers.proxies.reading import SAMPLES
 from tests.importers.proxies.sites import haproxy
 
+pytestmark = pytest.mark.slow
+
 RETRY = {"retries": {"retries": 1, "retry_on": ["refused", "crashed", "timeout"]}}
 EJECT = {"outliers": {"on": True}}
 LEAST = {"strategy": {"name": "least_connections"}}

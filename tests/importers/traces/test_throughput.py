@@ -6,6 +6,8 @@ import pytest
 from simulator.importers.traces.queueing.throughput import UNKNOWN, fit_cpu_time
 from tests.importers.traces.traced_application import Application, Run
 
+pytestmark = pytest.mark.slow
+
 
 def fit(application, rate, requests=1500):
     times = np.array([(span.start_ns, span.end_ns) for span in Run(application, rate, requests).spans if span.kind == "server"], float)

@@ -8,6 +8,8 @@ from simulator.studies.edit.editor.marks import locate_error
 from simulator.studies.edit.verdict.unsimulated import list_unsimulated
 from tests.studies.edit.comparing import SHOP, make_version, read_base
 
+pytestmark = pytest.mark.slow
+
 NGINX = "events {}\nhttp {\n" + "".join(f"  {line}\n" for line in SHOP.splitlines()) + "}\n"
 HAPROXY = "backend shop\n  mode http\n  retry-on 503\n  server a 10.0.0.1:80\n  server b 10.0.0.2:80\n"
 CADDY = ":80 {\n\treverse_proxy {\n\t\tto a:80 b:80\n\t\tto c:80\n\t\ttransport http {\n\t\t\tdial_timeout 1s\n\t\t}\n\t}\n}\n"

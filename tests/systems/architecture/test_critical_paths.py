@@ -1,9 +1,13 @@
 """Critical paths add up exactly, and take bounded memory however long they are."""
 
+import pytest
+
 from simulator.engine.clock import MS
 from simulator.systems.architecture.kernel.enums import TIME_USES, TimeUse
 from simulator.systems.architecture.translation.state import INITIAL_ENTRIES
 from tests.systems.architecture.diagrams import built, clients, constant, go, service
+
+pytestmark = pytest.mark.slow
 
 
 def test_path_of_many_repetitions_is_merged_without_loss():

@@ -6,6 +6,8 @@ from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from tests.systems.replicated_log.logs import metrics, partition, world
 
+pytestmark = pytest.mark.slow
+
 
 class Moment:
     """A run stopped at a beat, after the actions at that instant."""

@@ -12,6 +12,8 @@ from simulator.systems.sharded_files.hashed.shard import Shard
 from tests.proof import fixed_soak_seeds, proof_seeds
 from tests.systems.sharded_files.running import breaches, built, metrics, played
 
+pytestmark = pytest.mark.slow
+
 PLACEMENTS = ["modulo", "ring", "rendezvous", "range", "jump"]
 EVERYTHING = ["crash", "pause", "isolate", "partition", "cut", "slow", "slow_disk", "delay_link", "lose", "duplicate_link"]
 

@@ -9,6 +9,8 @@ from tests.validation.edits.predict import CRASHED, FIRST, INVALID_INPUT, LATEST
 from tests.validation.edits.scoring import list_labelled_harmful, list_measured_harmful, names_a_line, score
 from tests.validation.services.report import PAGE
 
+pytestmark = pytest.mark.slow
+
 COMMAND = "Run: python -m tests.validation.edits"
 
 

@@ -7,6 +7,8 @@ import pytest
 from simulator.runs import Mistake
 from simulator.web.accounts.class_list import MAX_BYTES, parse
 
+pytestmark = pytest.mark.slow
+
 MAIL = "max@example.org"
 BY_LOGIN, BY_MAIL, WITHOUT_MAIL = ("mtest", MAIL, "Max", "von Test"), (MAIL, MAIL, "Max", "von Test"), ("mtest", "", "Max", "von Test")
 READ = {

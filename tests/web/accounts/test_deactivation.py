@@ -9,7 +9,7 @@ from simulator.web.socket import active_accounts, consumer
 from tests.web.browser import story
 from tests.web.conftest import who_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CLOSED = {"type": "websocket.close", "code": consumer.SIGNED_OUT}
 BACKEND = "simulator.web.accounts.openid.Organisation"
 
