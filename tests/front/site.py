@@ -83,6 +83,11 @@ class _Handler(SimpleHTTPRequestHandler):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, directory=str(ROOT), **kwargs)
 
+    def handle(self):
+        """A page may be closed in the middle of a response."""
+        with suppress(ConnectionError):
+            super().handle()
+
     def do_GET(self):
         """Serve a stubbed response or a file."""
         if not self._made_up():
