@@ -24,7 +24,7 @@ INSTALL = @python=; \
 VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 # One process for each core, up to four. Idle BLAS threads spin, and the other cores have tests of their own.
 PYTEST = OPENBLAS_NUM_THREADS=1 $(VENV) -m pytest --numprocesses=logical --maxprocesses=4
-PROOFS = $(PYTEST) -m proof -p tests.suite.deadline -p tests.suite.selection
+PROOFS = -m proof -p tests.suite.deadline -p tests.suite.selection
 
 # ONLY lists paths, or words for pytest's -k, separated by commas. Under xdist, pytest does not report a missing path.
 LISTED = $(shell echo $(ONLY) | tr , ' ')
@@ -81,13 +81,13 @@ proof-tools: chromium firefox browser-runtime kernels
 
 # .ci/run sets UNTIL, the time after which no proof starts, in seconds since 1970.
 proof: proof-tools
-	@$(PROOFS) $(NAMED) '--changed-since=$(BASE)' $(if $(ONLY)$(FULL),,--affected-only) $(if $(UNTIL),--until=$(UNTIL)) $(ARGS)
+	@$(PYTEST) $(PROOFS) $(NAMED) '--changed-since=$(BASE)' $(if $(ONLY)$(FULL),,--affected-only) $(if $(UNTIL),--until=$(UNTIL)) $(ARGS)
 
 soak: proof-tools
 	@SOAK_SEED=$(or $(SOAK_SEED),$$($(VENV) -c 'import random; print(random.randrange(1, 10**9))')) $(PYTEST) -m soak $(NAMED) $(ARGS)
 
 durations: proof-tools
-	@$(PROOFS) -p tests.suite.durations $(CHECK_PATHS) $(if $(WORDS),$(error ONLY: durations are recorded for whole files or folders)) $(PATHS) $(ARGS)
+	@$(PYTEST) -p tests.suite.durations $(PROOFS) $(CHECK_PATHS) $(if $(WORDS),$(error ONLY: durations are recorded for whole files or folders)) $(PATHS) $(ARGS)
 
 RECORDING = $(shell grep -rslE --include='test_*.py' 'assert_as_recorded|record-transcripts' $(or $(PATHS),tests))
 
