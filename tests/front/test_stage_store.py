@@ -3,9 +3,6 @@
 import json
 
 import pytest
-from playwright.sync_api import expect
-
-from tests.front.fake_cluster import FakeCluster
 
 pytestmark = pytest.mark.slow
 
