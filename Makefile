@@ -35,7 +35,7 @@ KEYWORDS = $(if $(WORDS),-k '$(shell echo $(WORDS) | sed 's/ / or /g')')
 NAMED = $(CHECK_PATHS) $(PATHS) $(KEYWORDS)
 
 .PHONY: run tools chromium firefox browser-runtime kernels proof-tools test test-slow proof soak durations transcripts witnesses
-.PHONY: validate bench docs pictures messages lint format lock wheels ranges
+.PHONY: validate bench docs pictures messages lint lint-tools lint-tests format lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -77,13 +77,13 @@ READERS = $(addprefix tests/importers/,logs/test_applications.py logs/test_hapro
 system-python: tools
 	@$(subst -m pytest,-m tests.tools.system_python,$(PYTEST)) -m "not proof and not lint" $(or $(ONLY),$(READERS))
 
-proof-tools: chromium firefox browser-runtime kernels
+proof-tools: chromium firefox browser-runtime
 
 # .ci/run sets UNTIL, the time after which no proof starts, in seconds since 1970.
 proof: proof-tools
 	@$(PYTEST) $(PROOFS) $(NAMED) '--changed-since=$(BASE)' $(if $(ONLY)$(FULL),,--affected-only) $(if $(UNTIL),--until=$(UNTIL)) $(ARGS)
 
-soak: proof-tools
+soak: proof-tools kernels
 	@SOAK_SEED=$(or $(SOAK_SEED),$$($(VENV) -c 'import random; print(random.randrange(1, 10**9))')) $(PYTEST) -m soak $(NAMED) $(ARGS)
 
 durations: proof-tools
@@ -126,14 +126,19 @@ wheels: tools
 ranges: tools
 	@$(VENV) -m tests.tools.ranges $(ONLY)
 
+# In two parts, which `make -j` runs side by side.
+lint: lint-tools lint-tests
+
 # mypy gets what Ruff checks but the tests, so that the exempt files are listed only once.
 # JavaScript has its rules and exempt files in tests/lint_js.toml, and its format in .prettierrc.yaml.
-lint: tools
+lint-tools: tools
 	@.venv/bin/ruff check
 	@.venv/bin/ruff format --check
 	@.venv/bin/ruff check --show-files simulator distviz manage.py | grep -E '\.pyi?$$' | xargs -r .venv/bin/python -m mypy
 	@.venv/bin/python -m tests.tools.lint_js
 	@.venv/bin/python -m tests.tools.format_js --check
+
+lint-tests: tools
 	@$(VENV) -m pytest --quiet -m lint $(shell grep -rl --include='test_*.py' 'mark\.lint' tests)
 
 format: tools

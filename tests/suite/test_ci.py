@@ -39,7 +39,7 @@ def run_ci(tmp_path):
     return run
 
 
-@pytest.mark.parametrize(("step_minutes", "deadline_minutes"), [(0, 28), (5, 28), (10, 45)])
+@pytest.mark.parametrize(("step_minutes", "deadline_minutes"), [(0, 28), (5, 28), (10, 43)])
 def test_the_proofs_get_the_time_that_the_other_steps_leave(run_ci, step_minutes, deadline_minutes):
     *steps, proofs = run_ci(STEP_S=str(60 * step_minutes)).stdout.splitlines()
     assert steps == ["make -j3 lint proof-tools", "make test", "make test-slow", "make system-python"]
