@@ -19,6 +19,8 @@ from tests.importers.traces.written import numbered, read, zipkin
 from tests.studies.questions import report
 from tests.systems.architecture.observations import find
 
+pytestmark = pytest.mark.slow
+
 INGRESS = """
 apiVersion: apps/v1
 kind: Deployment
@@ -101,7 +103,6 @@ def test_no_remedy_changes_the_ingress_the_clients_or_an_unknown_count():
     assert changed == {"shop", "db", "entrance → shop", "shop → db"}
 
 
-@pytest.mark.slow
 def test_only_confirmed_components_are_single_points_of_failure():
     document = imported(INGRESS)
     confirmed = [part | {"assumed": ""} for part in document["config"]["parts"]]
@@ -135,7 +136,6 @@ def test_an_inner_proxy_without_rules_needs_all_its_services():
     assert Wiring(parse(document).options.parts).waits_for()["proxy", "get"] == [("orders", "get"), ("reports", "get")]
 
 
-@pytest.mark.slow
 def test_a_stress_test_of_guessed_routes_is_conditional():
     document = composed(proxy=PROXY, **BACKENDS)
     guessed, confirmed = (distviz.stress(each, ["one_down"], seeds=2, jobs=1).report for each in (document, confirm(document)))
@@ -147,7 +147,6 @@ def test_a_stress_test_of_guessed_routes_is_conditional():
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("question", [("down", "db"), ("down", "web"), ("recovery",)], ids=" ".join)
 def test_no_answer_is_certain_while_a_call_is_guessed(question):
     document = composed(web=WEB, db={"image": "postgres"})

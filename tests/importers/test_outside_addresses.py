@@ -7,6 +7,8 @@ import pytest
 from tests.importers.compose.diagrams import Imported
 from tests.importers.kubernetes.written import SHOP, cluster, manifest, service, workload
 
+pytestmark = pytest.mark.slow
+
 
 def with_compose(environment):
     return Imported(f"services:\n  web: {json.dumps({'image': 'a', 'environment': environment})}\n  db: {{image: postgres}}")

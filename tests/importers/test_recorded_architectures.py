@@ -13,6 +13,8 @@ from tests.importers.traces.written import Piece, numbered, otlp
 from tests.readable import sections
 from tests.recorded_text import assert_as_recorded
 
+pytestmark = pytest.mark.slow
+
 FOLDER = Path(__file__).with_name("transcripts")
 ROUTED = """
 name: market

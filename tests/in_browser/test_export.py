@@ -15,6 +15,8 @@ from simulator.runs.gallery import catalogue, search_index
 from simulator.runs.shelf import load_builtin
 from simulator.web.course import site
 
+pytestmark = pytest.mark.slow
+
 WORKFLOW = Path(__file__).parents[2] / ".github/workflows/pages.yml"
 
 

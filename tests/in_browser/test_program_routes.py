@@ -14,6 +14,8 @@ from simulator.scenarios.exercises.library import exercises
 from tests.in_browser.native import Worker
 from tests.in_browser.programs import KIT, echo_with, flags_of, in_process, results
 
+pytestmark = pytest.mark.slow
+
 FLAGS = flags_of("build-echo")
 
 

@@ -16,6 +16,8 @@ from simulator.browser_engine.runtime.errors import RuntimeUnavailableError
 from simulator.browser_engine.runtime.node import find_node
 from simulator.browser_engine.runtime.pins import EDITOR_LIBRARIES, LIBRARIES, Pin
 
+pytestmark = pytest.mark.slow
+
 DIGEST = sha256(b"genuine").hexdigest()
 PINS = {"npm": Pin("toy-1.2.tgz", DIGEST), "pip": Pin("toy-1.2-py3-none-any.whl", DIGEST)}
 each_tool = pytest.mark.parametrize("tool", PINS)

@@ -10,6 +10,8 @@ from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare
 from tests.lessons.sample import RUNS, built, edited
 
+pytestmark = pytest.mark.slow
+
 FORMAT = {"format": "distviz-scenario/1"}
 CRASH = [{"at_ns": 410_000_000, "kind": "crash", "target": "server-1"}, {"at_ns": 710_000_000, "kind": "restart", "target": "server-1"}]
 LOAD = {"arrivals": {"law": "poisson", "rate_per_s": 220}, "servers": [{"count": 2}], "server_delay": {"law": "constant", "delay_ms": 5}}
@@ -27,7 +29,6 @@ def scenes(picture):
     return [run["scenes"][0] for run in built(edited("  - from: pair\n", f"  - {picture}\n"))["steps"][0]["runs"]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"timeout_ms": 40}, {"servers": [{"count": 2, "slots": 1, "queue_limit": 1}]}], ids=str)
 def test_queues_recounted_from_requests_equal_those_of_the_kernel(options):
     run = run_of("load_balancer", LOAD | options, CRASH)
@@ -48,7 +49,6 @@ def test_states_and_messages_of_a_protocol_equal_those_of_the_kernel():
     assert run.satisfies("linearizable")
 
 
-@pytest.mark.slow
 def test_levels_of_an_architecture_belong_to_their_instances():
     run = run_of("architecture", builtin_scenario("architecture-shop-checkout").config)
     pairs = [

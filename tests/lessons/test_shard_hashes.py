@@ -7,6 +7,8 @@ import pytest
 from simulator.course.run_data import RunData
 from simulator.scenarios.mistake import Mistake
 
+pytestmark = pytest.mark.slow
+
 SCENARIO = {"format": "distviz-scenario/1", "system": "sharded_files", "seed": 1, "duration_s": 1.1}
 SHARDS = 40
 

@@ -17,6 +17,8 @@ from tests.maelstrom.commands import maelstrom
 from tests.maelstrom.hosting import ECHO, GOSSIP, program
 from tests.terminal import processes
 
+pytestmark = pytest.mark.slow
+
 SHORT = ("-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50")
 
 

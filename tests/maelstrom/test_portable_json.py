@@ -11,6 +11,8 @@ import pytest
 
 from simulator.maelstrom import portable_json, values
 
+pytestmark = pytest.mark.slow
+
 T = TypeVar("T")
 
 

@@ -16,6 +16,8 @@ from simulator.terminal.management.commands.maelstrom import Command
 from tests.maelstrom.commands import maelstrom, saved
 from tests.maelstrom.hosting import program, replayed
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def server(tmp_path):

@@ -8,6 +8,8 @@ from simulator.engine.chance import Stream
 from simulator.maelstrom.config import SERVICES
 from simulator.maelstrom.services import service_for
 
+pytestmark = pytest.mark.slow
+
 
 def service(name, seed=1):
     return service_for(name, Stream(seed, name))

@@ -10,6 +10,8 @@ from simulator.engine.clock import MS
 from simulator.maelstrom.workloads.set_full import quantiles
 from tests.maelstrom.workload_driver import answers, complaint, records, workload
 
+pytestmark = pytest.mark.slow
+
 FINAL = {"final": True}
 
 

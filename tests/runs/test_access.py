@@ -8,6 +8,8 @@ from simulator.runs.access import Who
 from simulator.runs.models import Run, Scenario
 from tests.runs.conftest import DOCUMENT
 
+pytestmark = pytest.mark.slow
+
 NOBODY = Who()
 
 

@@ -7,6 +7,8 @@ from simulator.runs.runs import worker
 from simulator.runs.runs.creation import create_run
 from tests.systems.architecture.diagrams import shop
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.django_db
 def test_run_that_reaches_a_limit_has_all_segments_that_its_summary_covers(who):

@@ -17,6 +17,8 @@ from simulator.scenarios.library import builtin
 from tests.runs.backdating import age
 from tests.stack import ROOT
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("words", ["version", "--version", "simulate --version", "run --version", "migrate --vers", "hunt x --version"])
 def test_version_reports_distviz_version(capsys, words):

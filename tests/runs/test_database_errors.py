@@ -11,6 +11,8 @@ from distviz import preparing
 from distviz.database_errors import check_folders
 from tests.stack import ROOT
 
+pytestmark = pytest.mark.slow
+
 
 def distviz(*words, **variables) -> subprocess.CompletedProcess:
     environment = os.environ | {"DJANGO_SETTINGS_MODULE": "distviz.settings"} | {name: str(value) for name, value in variables.items()}

@@ -12,6 +12,8 @@ from django.core.management import call_command
 from distviz import environment as settings_from
 from tests.stack import ROOT
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def deployed(tmp_path_factory):

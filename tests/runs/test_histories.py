@@ -16,6 +16,8 @@ from simulator.histories.uploads import Hints, Text, histories
 from simulator.runs import Mistake
 from simulator.terminal.command import CommandError
 
+pytestmark = pytest.mark.slow
+
 TOLD = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n"
 EDN = "{:type :invoke, :process 0, :f :write, :value 1}\n{:type :ok, :process 0, :f :write, :value 1}\n"
 STORE = {

@@ -15,6 +15,8 @@ from simulator.scenarios.library import builtin
 from simulator.terminal.command import CommandError
 from tests.judges.json_lines import json_lines
 
+pytestmark = pytest.mark.slow
+
 RIGHT = '{"events": [[0, "inv", "write", 1], [0, "ok", "write", null], [1, "inv", "read", 1], [1, "ok", "read", null]]}'
 STALE = RIGHT.replace('"read", 1', '"read", null')
 PENDING = '{"events": [[0, "inv", "transaction", 1]]}'

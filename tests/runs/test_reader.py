@@ -14,6 +14,8 @@ from simulator.runs import announce as module
 from simulator.runs.announce import announce
 from simulator.runs.reader import Pointer, Reader, subscribe
 
+pytestmark = pytest.mark.slow
+
 RUN, OTHER = uuid.uuid4(), uuid.uuid4()
 
 

@@ -17,6 +17,8 @@ from tests.runs.backdating import age
 from tests.runs.conftest import CRASH, DOCUMENT
 from tests.runs.files import store_recording
 
+pytestmark = pytest.mark.slow
+
 LANES = [{"title": name, "config": {"strategy": {"name": name}}} for name in ("random", "round_robin")]
 
 

@@ -11,6 +11,8 @@ from django.core.management import call_command
 from simulator.inputs.simulation_inputs import Options, read_inputs
 from simulator.terminal.command import CommandError
 
+pytestmark = pytest.mark.slow
+
 UPSTREAM = "events {}\nhttp {\nupstream shop {\n%s}\nserver { location / { proxy_pass http://shop; } }\n}\n"
 
 

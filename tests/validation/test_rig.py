@@ -16,6 +16,8 @@ from tests.validation.rig.loop import Loop, header, read_head
 from tests.validation.rig.proxy import Client
 from tests.validation.setups import HOST, Application, Errors, Request, Server, Setup
 
+pytestmark = pytest.mark.slow
+
 REQUEST = b"GET / HTTP/1.1\r\nX-Work: 0.000002\r\n\r\n"
 CHECK = b"GET /health HTTP/1.1\r\n\r\n"
 needs_socket_filters = pytest.mark.skipif(sys.platform != "linux", reason="Socket filters need Linux.")

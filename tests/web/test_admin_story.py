@@ -10,7 +10,7 @@ from simulator.runs.shelf import parsed, save_scenario
 from simulator.scenarios.library import builtin
 from tests.web.test_admin import act, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def save(boss, url, document, **more):

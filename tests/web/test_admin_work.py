@@ -10,7 +10,7 @@ from simulator.runs.runs.creation import create_comparison, create_run
 from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture

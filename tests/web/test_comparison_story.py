@@ -6,7 +6,7 @@ from simulator.runs.models import Comparison
 from simulator.scenarios.library import builtin
 from simulator.web.sharing import display
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def beats_of(client, key: str, places: list[int], **more) -> list[dict]:

@@ -15,7 +15,7 @@ from tests.builtin_rows import load_builtin
 from tests.front.site import ROOT
 from tests.web.conftest import who_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def terms(response):

@@ -6,7 +6,7 @@ import pytest
 
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def test_a_change_without_the_token_is_refused(client_of, person):

@@ -9,7 +9,7 @@ import pytest
 from simulator.runs.scheduling import task_queue
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NAMES = ["=1+1", " @b", "'c"]
 
 

@@ -7,7 +7,7 @@ from tests.own_folder import opened
 from tests.released.custom_systems.corpus import CASES
 from tests.released.custom_systems.results import scenario
 
-pytestmark = pytest.mark.filterwarnings("ignore::simulator.engine.custom.node_warnings.NodeWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::simulator.engine.custom.node_warnings.NodeWarning")]
 
 VIEWS = ("summary/", "segments/50/", "segments/50/?v=2", "messages.csv", "messages.json", "history.edn", "history.json", "shiviz.log")
 MORE_VIEWS = ("chrome-trace.json", "series.csv", "document.json", "why/?event=20")

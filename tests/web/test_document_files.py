@@ -19,6 +19,8 @@ from simulator.web.runs import document_export, document_import
 from tests.runs.files import export_document
 from tests.web.conftest import store, who_of
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def read(tmp_path, monkeypatch):

@@ -14,6 +14,8 @@ from simulator.exports.tables import as_json
 from simulator.exports.tables import as_csv
 from tests.web.conftest import who_of
 
+pytestmark = pytest.mark.slow
+
 ROWS = [{"at_ns": number, "text": 'a "quoted", one' if number == 3 else None} for number in range(3 * ROWS_A_CHUNK)]
 
 

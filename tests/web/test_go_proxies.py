@@ -5,7 +5,7 @@ import pytest
 from tests.importers.proxies.go_samples import CADDY, TRAEFIK_TOML
 from tests.web.proxy_uploads import CONFIG, LOG_PREVIEW, created, file, with_log
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.mark.parametrize("text", [CADDY, TRAEFIK_TOML], ids=["caddy", "traefik"])

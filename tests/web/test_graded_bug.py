@@ -19,6 +19,8 @@ from tests.web.every_route import addresses, read
 from tests.web.graded_challenges import KEY, stored
 from tests.web.socket_viewer import watch_run
 
+pytestmark = pytest.mark.slow
+
 BUG = "reads_without_asking"
 GRADED = [key for key, challenge in challenges().items() if any(goal.kind == "bug" for goal in challenge.goals)]
 TRACE_EXPORTS = ("/messages.", "/requests.", "/series.", "/history.", "/chrome-trace.")

@@ -9,7 +9,7 @@ from simulator.web.api.keyed_routes import OBJECT_METHODS
 from simulator.web.api.urls import ROUTES, SCENARIO
 from tests.web.conftest import DOCUMENT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 SHADOWING = {match.kwargs["key"]: route for route in ROUTES if (match := SCENARIO.resolve(str(route.pattern)))}
 

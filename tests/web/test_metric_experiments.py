@@ -21,7 +21,7 @@ from tests.web.parquet import columns_of
 from tests.web.test_experiments import finish, post, steps  # noqa: F401
 from tests.web.test_schemathesis import CHECKS, loaded
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 DOCUMENT = builtin()["mapreduce-two-attempts"].document()
 AXES = [{"path": "faulty", "values": ["none", "output_is_not_renamed"]}, {"path": "slowness", "values": [5, 6]}]
 OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served", re.IGNORECASE)

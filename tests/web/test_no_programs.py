@@ -22,6 +22,8 @@ from tests.maelstrom.recorded_runs import digest_today, exported, path_of, recor
 from tests.web.conftest import who_of
 from tests.web.program_runs import imported, post  # noqa: F401  (a fixture)
 
+pytestmark = pytest.mark.slow
+
 GOOD = exported("lost_element")
 SCENARIO = GOOD["scenario"]
 ((KEY, RECORDING),) = GOOD["recordings"].items()

@@ -8,6 +8,8 @@ from simulator.reports.history import overall
 from tests.judges.delivery import kafka
 from tests.runs.test_judge import judged
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("verdicts", "expected"),

@@ -14,6 +14,8 @@ from tests.web.conftest import store, who_of
 from tests.web.html_files import unpacked
 from tests.web.socket_viewer import watch_run
 
+pytestmark = pytest.mark.slow
+
 LOG, OWNER = "Payments of ACME", "maria.secret"
 
 

@@ -18,7 +18,7 @@ from simulator.web.socket import shared_state
 from tests.web.browser import PATIENCE_S, Browser, opened, story
 from tests.web.conftest import who_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 DOCUMENT = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 0.4, "seed": 7, "config": {"think_ms": 5.0, "write_share": 1.0}}
 

@@ -17,6 +17,8 @@ from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
 from simulator.web.course.site import DRAFT, Site
 
+pytestmark = pytest.mark.slow
+
 CONCEPT, SCENARIO = "leader-election", "paxos-one-proposer"
 
 

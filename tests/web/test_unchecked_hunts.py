@@ -9,7 +9,7 @@ from tests.runs.conftest import PROTOCOL
 from tests.web.conftest import who_of
 from tests.web.test_hunts import finish, steps  # noqa: F401 (an autouse fixture)
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 COMMIT = {"format": "distviz-scenario/1", "system": "two_phase_commit", "duration_s": 1}
 
 

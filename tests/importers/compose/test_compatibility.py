@@ -10,6 +10,8 @@ from simulator.importers.traces.span import Origin
 from simulator.scenarios.mistake import Mistake
 from tests.importers.importing import imported
 
+pytestmark = pytest.mark.slow
+
 REST = "  db: {image: postgres}\n  cache: {image: redis}\n"
 
 

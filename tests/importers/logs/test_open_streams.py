@@ -13,6 +13,8 @@ from simulator.importers.report.log_reasons import WEBSOCKETS
 from simulator.scenarios.import_report import ImportEntry
 from simulator.scenarios.mistake import Mistake, Phrase
 
+pytestmark = pytest.mark.slow
+
 REQUESTS = "time,duration_ms,status\n" + "".join(f"{at}.5,{10 + at},200\n" for at in range(1, 30))
 
 

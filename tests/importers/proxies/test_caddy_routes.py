@@ -5,6 +5,8 @@ import pytest
 from simulator.importers.proxies.caddy.selection import Configuration
 from simulator.importers.proxies.routing import Kind, Request
 
+pytestmark = pytest.mark.slow
+
 OWN = "own response"
 
 

@@ -6,6 +6,8 @@ from simulator.importers.proxies.haproxy.selection import Configuration
 from simulator.importers.proxies.routing import Kind, Request
 from simulator.scenarios.mistake import Mistake
 
+pytestmark = pytest.mark.slow
+
 DEFAULTS = "defaults\n mode http\n"
 
 
@@ -151,14 +153,12 @@ def test_a_variable_that_doubles_is_given_up():
     assert not configuration.choose_route(Request("a", "/")).is_decided
 
 
-@pytest.mark.slow
 def test_too_many_computed_names_are_refused():
     with pytest.raises(Mistake) as error:
         parse("frontend f", *["use_backend x%[hdr(a)] if { path /a }"] * 1000, pools=[f"p{number}" for number in range(600)])
     assert error.value.status == 413
 
 
-@pytest.mark.slow
 def test_a_selection_does_not_grow_with_the_file():
     def parse_sites(count):
         rules = (

@@ -6,6 +6,8 @@ from simulator.importers.proxies.nginx.patterns import Pattern
 from simulator.importers.proxies.nginx.selection import Configuration
 from simulator.importers.proxies.routing import Kind, Request
 
+pytestmark = pytest.mark.slow
+
 POOLS = "".join(f"upstream {name} {{ server 10.0.0.{number}:80; }}\n" for number, name in enumerate("abc", 1))
 TO_A, TO_B = "location / { proxy_pass http://a; }", "location / { proxy_pass http://b; }"
 

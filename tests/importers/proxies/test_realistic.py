@@ -9,6 +9,8 @@ from simulator.scenarios.mistake import Mistake
 from tests.importers.proxies.reading import applied, option, read
 from tests.importers.proxies.realistic_configs import BACKEND, CASES, LIMITS, POOL, TCP_PROXY
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(("text", "expected"), CASES.values(), ids=CASES)
 def test_configuration_sets_options(text, expected):

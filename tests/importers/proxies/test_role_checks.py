@@ -4,6 +4,8 @@ import pytest
 
 from tests.importers.proxies.reading import read
 
+pytestmark = pytest.mark.slow
+
 
 def haproxy(check="option httpchk", server="5432 check port 8008", defaults=""):
     return (

@@ -6,6 +6,8 @@ from simulator.importers import proxies
 from simulator.scenarios.document import FORMAT, with_config
 from tests.importers.proxies.reading import applied, read
 
+pytestmark = pytest.mark.slow
+
 SERVERS = "".join(f"  server app{n} 10.0.1.{n}:80\n" for n in range(1, 7))
 FILE = f"backend app\n  mode http\n{SERVERS}  server spare 10.0.9.9:80 backup\n"
 SLOW_FOURTH = {

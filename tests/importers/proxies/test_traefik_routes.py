@@ -6,6 +6,8 @@ import yaml
 from simulator.importers.proxies.routing import Kind, Request
 from simulator.importers.proxies.traefik.selection import Configuration
 
+pytestmark = pytest.mark.slow
+
 SERVICES = {name: {"loadBalancer": {"servers": [{"url": "http://10.0.0.1"}]}} for name in ("web", "api")}
 MIDDLEWARES = {
     "secure": {"redirectScheme": {"scheme": "https"}},

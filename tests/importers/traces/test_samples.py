@@ -14,6 +14,8 @@ from simulator.importers.traces.trees import Node, subtree, trees
 from tests.importers.logs.reading import shared
 from tests.importers.traces.public_samples import SAMPLES
 
+pytestmark = pytest.mark.slow
+
 IN_ORDER = [name for name in SAMPLES if "ai-agent" not in name and "messaging" not in name]
 """The samples in which each service works sequentially, so that its work adds up to its self time."""
 

@@ -18,6 +18,8 @@ from tests.importers.traces.public_samples import SAMPLES
 from tests.importers.traces.uncalibrated import calibration, scenario_of_traces
 from tests.importers.traces.written import Piece, graph
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.proof
 def test_queueing_delay_is_not_counted_as_service_time():
@@ -33,7 +35,6 @@ def test_queueing_delay_is_not_counted_as_service_time():
     assert simulated["p50"] == pytest.approx(measured["p50"], rel=0.25)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SAMPLES)
 def test_each_sample_becomes_a_scenario_that_runs(name):
     found = call_graph(read_traces(BytesIO(shared(f"samples/traces/{name}"))).spans)

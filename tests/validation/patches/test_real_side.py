@@ -17,6 +17,8 @@ from tests.validation.patches.setups import LOG, list_names, read_setup
 from tests.validation.rig.loop import Loop
 from tests.validation.rig.programs import RigError
 
+pytestmark = pytest.mark.slow
+
 NODE = read_setup("node")
 
 

@@ -8,6 +8,8 @@ from tests.validation.patches.predict import search
 from tests.validation.patches.setups import list_names, read_setup
 from tests.validation.services.report import PAGE
 
+pytestmark = pytest.mark.slow
+
 COMMAND = "Run: python -m tests.validation.patches"
 NOT_HALVED = ("helpdesk", "wiki")
 """The changes that would halve their failures are withheld; docs/validation.md says why."""
