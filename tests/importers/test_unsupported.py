@@ -6,7 +6,7 @@ import pytest
 
 from simulator.importers import proxies
 from simulator.importers.detection import is_proxy_config, kind_of_file, supported_kind
-from simulator.importers.unsupported import KINDS
+from simulator.importers.unsupported import KINDS, unsupported_kind
 from simulator.inputs import simulation_inputs
 from simulator.inputs.architectures import read_architecture
 from simulator.inputs.errors import InputError
@@ -88,6 +88,12 @@ def test_every_kind_has_an_example():
 def test_supported_files_that_quote_other_kinds_are_not_refused(text):
     supported_kind(file := io.BytesIO(text.encode()), "")
     assert not is_proxy_config(file) and (kind_of_file(file, "") == "compose") == ("services:" in text)
+
+
+def test_a_file_is_a_log_if_half_of_its_lines_have_times():
+    lines = ["file_server", "12:00:00 started"]
+    assert unsupported_kind("\n".join(lines)) is None
+    assert unsupported_kind("\n".join([*lines, "encode gzip"])) is not None
 
 
 def test_proxy_configurations_are_recognised():

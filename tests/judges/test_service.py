@@ -3,13 +3,18 @@
 import pytest
 
 from simulator.judges import service
-from simulator.judges.service import MIN_HANGING, judge, percent_ceil, percent_floor, unanswered
+from simulator.judges.service import MIN_HANGING, Users, judge, percent_ceil, percent_floor, unanswered, with_users
 
 
 def test_load_is_sustained_if_enough_requests_succeed():
     assert judge(True, 1000, 0).sentence == "Load sustained: all 1,000 requests succeeded, and all queues are stable."
     assert judge(True, 999, 1).served and not judge(True, 998, 2).served
     assert judge(True, 998, 2, max_error_rate=0.01).served, "how much may fail is for the clients to say"
+
+
+def test_load_is_not_sustained_if_too_many_users_hang():
+    served = judge(True, 1000, 0)
+    assert [with_users(served, Users(hanging, 100), 0.25).served for hanging in (0, 25, 26)] == [True, True, False]
 
 
 def test_rejected_load_is_not_sustained():
