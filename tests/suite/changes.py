@@ -28,8 +28,8 @@ def git(root: Path, *arguments: str) -> str | None:
 
 def changes(root: Path, base: str = "") -> Changes:
     """The files that differ from `base`, committed or not. Without a base, from the main branch."""
-    name = base or next((branch for branch in MAIN_BRANCHES if _commit(root, branch)), "HEAD")
-    commit = _commit(root, name)
+    name = base or next((branch for branch in MAIN_BRANCHES if find_commit(root, branch)), "HEAD")
+    commit = find_commit(root, name)
     # A shallow clone may hold both commits but not their common ancestor.
     if commit and (paths := _since(root, git(root, "merge-base", commit, "HEAD") or commit)):
         return Changes([paths], True, f"since {name}")
@@ -38,7 +38,8 @@ def changes(root: Path, base: str = "") -> Changes:
     return Changes([paths for paths in steps if paths], False, reason)
 
 
-def _commit(root: Path, name: str) -> str | None:
+def find_commit(root: Path, name: str) -> str | None:
+    """The hash of a branch, tag or commit, if git knows it."""
     return git(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
 
 

@@ -13,7 +13,7 @@ from xdist.scheduler import LoadScopeScheduling
 
 from tests.suite import outcomes
 from tests.suite.affected import covers, describe_target, rank_targets
-from tests.suite.changes import Changes, changes
+from tests.suite.changes import Changes, changes, find_commit
 from tests.suite.durations import read_durations
 from tests.suite.importers import Importers
 
@@ -32,7 +32,10 @@ def pytest_configure(config: pytest.Config) -> None:
     if hasattr(config, "workerinput"):
         config.stash[FACTS] = config.workerinput["selection"]
         return
-    found = changes(config.rootpath, config.option.changed_since)
+    base = config.option.changed_since
+    if base and config.option.affected_only and not find_commit(config.rootpath, base):
+        raise pytest.UsageError(f"git does not know {base}, so the proofs of the change cannot be selected.")
+    found = changes(config.rootpath, base)
     ranks = rank_targets(found, Importers(config.rootpath))
     config.stash[FACTS] = {"header": _describe(found, ranks), "ranks": ranks, "outcomes": outcomes.read()}
     config.pluginmanager.register(outcomes.Recorder())
@@ -41,7 +44,8 @@ def pytest_configure(config: pytest.Config) -> None:
 def _describe(found: Changes, ranks: dict[str, int]) -> list[str]:
     if not found.complete:
         return [f"changed files: unknown, because {found.source}", "affected: all proofs, those of the latest commits first"]
-    targets = sorted(ranks, key=lambda target: (ranks[target], target))
+    widest = [target for target in ranks if not any(target != other and covers(other, f"tests/{target}", ()) for other in ranks)]
+    targets = sorted(widest, key=lambda target: (ranks[target], target))
     listed = shorten(" ".join(map(describe_target, targets)), width=300, placeholder=" ...", break_on_hyphens=False)
     return [f"changed files: {len(found.steps[0])} {found.source}", f"affected: {listed or 'nothing'}"]
 

@@ -49,6 +49,12 @@ def test_the_proofs_of_a_change_run_alone_or_before_the_others(run_proofs, tmp_p
     assert list_passed(run_proofs({}, "--numprocesses=1")) == expected
 
 
+def test_an_unknown_base_is_an_error_unless_it_only_decides_the_order(run_proofs):
+    refused = run_proofs({"a": "def test_a(): pass"}, "--changed-since=mian", "--affected-only")
+    assert refused.startswith("ERROR") and "mian" in refused
+    assert list_passed(run_proofs({}, "--changed-since=mian")) == ["test_a"]
+
+
 @pytest.mark.proof
 def test_every_worker_begins_with_affected_proofs(run_proofs):
     output = run_proofs(dict.fromkeys("abcd", SYSTEMS), "--numprocesses=2", "--dist=worksteal", "--verbose")
