@@ -1,4 +1,4 @@
-"""Every built-in scenario gives the native replies in Pyodide, also after actions. test_parity.py has one of each system."""
+"""Every built-in scenario gives the native replies in Pyodide, also after actions. test_parity.py has the proofs."""
 
 import pytest
 
