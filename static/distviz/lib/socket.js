@@ -1,6 +1,8 @@
 // The page's one socket. It comes back by itself: after each loss it waits a little longer, and
 // whoever uses it says again what is wanted when `onOpen` is called.
 
+import { reportConnection } from "./connection_notice.js";
+
 const FIRST_WAIT_MS = 250;
 const LONGEST_WAIT_MS = 8000;
 const PING_MS = 20000;
@@ -21,7 +23,8 @@ function absolute(url) {
 }
 
 export class Socket {
-  /** `handlers`: {onOpen(), onText(message), onBinary(buffer), onState("connecting" | "live" | "reconnecting", failures)}. */
+  /** `handlers`: {onOpen(), onText(message), onBinary(buffer), onState("connecting" | "live" | "reconnecting", failures)}.
+   *  The page shows a notice once a reconnection has failed, unless `handlers.hasFallback`: REST then decides whether the server is lost. */
   constructor(url, handlers) {
     this.url = absolute(url);
     this.handlers = handlers;
@@ -59,6 +62,7 @@ export class Socket {
     clearTimeout(this.timer);
     clearInterval(this.pinging);
     this.socket?.close();
+    reportConnection(this, false);
   }
 
   #open() {
@@ -84,6 +88,7 @@ export class Socket {
     this.ready = true;
     this.heard = Date.now();
     this.pinging = setInterval(() => this.#ping(), PING_MS);
+    reportConnection(this, false);
     this.handlers.onState("live", 0);
     this.handlers.onOpen();
   }
@@ -105,6 +110,7 @@ export class Socket {
     clearInterval(this.pinging);
     if (this.closed) return;
     this.failures += 1;
+    reportConnection(this, this.failures > 1 && !this.handlers.hasFallback);
     this.handlers.onState("reconnecting", this.failures);
     const wait = Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (this.failures - 1));
     this.timer = setTimeout(() => this.#open(), wait * (0.75 + Math.random() / 2));

@@ -51,6 +51,7 @@ class StudyStream {
       onOpen: () => this.#socket.send({ do: "watch_study", study: first.id }),
       onText: (message) => this.#receive(message),
       onState: (_state, failures) => this.#countFailures(failures),
+      hasFallback: true,
     });
   }
 

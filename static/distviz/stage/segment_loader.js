@@ -33,6 +33,7 @@ export class Feeder {
       onText: (message) => this.#text(message),
       onBinary: (buffer) => this.#binary(buffer),
       onState: (state, failures) => this.#state(state, failures),
+      hasFallback: true,
     });
   }
 
