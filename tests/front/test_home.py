@@ -22,6 +22,16 @@ FRAMES = """async (frames) => {
     for (let left = frames; left > 0; left -= 1) await new Promise(requestAnimationFrame);
     return window.player.at.value - begun;
 }"""
+QUEUE_LABELS = """async () => {
+    const { read } = await import("/static/distviz/player/playback.js");
+    const { draw, layOut } = await import("/static/distviz/player/queues.js");
+    const { lanes } = await read(await fetch("/static/distviz/home/demonstration.playback"));
+    const context = document.createElement("canvas").getContext("2d");
+    const labels = [];
+    context.fillText = (text, x, y) => text.includes("queued") && labels.push({ right: x + context.measureText(text).width, y });
+    draw(context, { trace: lanes[0].trace, at_ns: 27e9, width: 400, height: 300, theme: { font: "sans-serif" } });
+    return [labels, layOut(10, 400, 300).servers[9]];
+}"""
 LINES = """<a href="#system-raft">Understand Raft</a><a href="#find">Find</a><section id="find" class="catalogue">
     <form data-index="/search-index/"><input type="search" name="q">
         <a href="#system-raft" data-system="raft">Raft</a><a href="#system-paxos" data-system="paxos">Paxos</a>
@@ -60,6 +70,11 @@ def test_each_lane_shows_its_status(play):
     page = play(from_ns=25_000_000_000)
     expect(page.get_by_role("region", name="Round robin")).to_contain_text("queued and rising")
     expect(page.get_by_role("region", name="Peak EWMA")).to_contain_text("p99 510 ms")
+
+
+def test_the_length_of_a_queue_is_written_in_the_row_of_its_server(play):
+    (label,), server = play().evaluate(QUEUE_LABELS)
+    assert server["y"] < label["y"] < server["y"] + server["height"] and label["right"] <= 400
 
 
 def test_reduced_motion_shows_a_still_frame(page, play):

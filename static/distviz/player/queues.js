@@ -171,9 +171,12 @@ function drawServer(context, { server, slow, spot, theme }) {
   );
 }
 
-/** A queue as columns of dots. A long queue also gets its length as a number. */
+/** A queue as columns of dots. A long queue is followed by its length as a number. */
 function heap(context, { waiting, spot, spots: { heap: left, dot: pitch }, width, theme }) {
-  const columns = Math.floor((width - left - 8) / pitch);
+  const label = waiting < LABEL_FROM ? "" : t("{count} queued", { count: waiting });
+  context.font = `650 12px ${theme.font}`;
+  const room = width - left - 8 - context.measureText(label).width;
+  const columns = Math.max(0, Math.floor(room / pitch));
   const shown = Math.min(waiting, columns * ROWS);
   const overloaded = waiting > LONG_QUEUE;
   const colours = { ...theme, unknown: overloaded ? theme.failed : theme.unknown };
@@ -190,10 +193,9 @@ function heap(context, { waiting, spot, spots: { heap: left, dot: pitch }, width
       colours,
     );
   }
-  if (waiting < LABEL_FROM) return;
+  if (!label) return;
   context.fillStyle = theme.failed;
-  context.font = `650 12px ${theme.font}`;
   context.textAlign = "left";
-  context.textBaseline = "alphabetic";
-  context.fillText(t("{count} queued", { count: waiting }), left, middle - (ROWS / 2) * pitch - 5);
+  context.textBaseline = "middle";
+  context.fillText(label, left + Math.ceil(shown / ROWS) * pitch + 4, middle);
 }
