@@ -83,12 +83,14 @@ def test_a_loop_around_a_node_parts_it_and_the_chip_heals(stage, calm):
     inside, outside = (group.split(",") for group in cut["params"]["groups"].split("|"))
     assert cut["kind"] == "partition" and "acceptor-0" in inside and "acceptor-0" not in outside
     expect(page.locator(".branch-chip")).to_contain_text("Partition the network")
+    toast, chip = (page.locator(part).bounding_box() for part in (".toast", ".cut-chip"))
+    assert toast["y"] + toast["height"] < chip["y"]
     sides = page.locator(".cut-chip span").first.inner_text().split("|")
     assert sides[0].count(",") <= sides[1].count(",") or "the other" in sides[1], "the smaller side comes first"
     one_link = page.evaluate("""async () => (await import("/static/distviz/stage/partition_groups.js"))
       .partsOf(["a", "b", "c"], [["a", "b"], ["b", "a"]])""")
     assert one_link == {"links": [{"a": "a", "b": "b", "both": True}]}, "one failed link is not a partition"
-    page.locator(".cut-chip").get_by_role("button", name="Heal").press("Enter")  # a click would wait until the toast has left it
+    page.locator(".cut-chip").get_by_role("button", name="Heal").click()
     expect(page.locator(".cut-chip")).to_have_count(0)
     assert fake.acts(2)[1] == {"kind": "heal", "target": "", "params": {}}
 
