@@ -4,9 +4,9 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "../stress/text.js";
 import { endSentence, Warnings } from "./changes.js";
-import { Cells } from "./table.js";
+import { Cells, splitColumns } from "./table.js";
 
-const MAX_COLUMNS = 4;
+const MAX_COLUMNS = 4; // the checks include every test of the suite that is not selected
 
 /** fix: the one that is shown, if any. */
 export function ConsequencesCard({ result, fix, view, changeView, actions }) {
@@ -34,7 +34,7 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
       hasChecks &&
       html`<details class="stress-results fix-checks">
         <summary id="fix-checks">${t("Checks that a fix must not make worse")}</summary>
-        ${splitColumns(checks, check_rows).map(
+        ${splitColumns(checks, check_rows, MAX_COLUMNS).map(
           (part) =>
             html`<${Cells}
               ...${part}
@@ -62,19 +62,6 @@ export function ConsequencesCard({ result, fix, view, changeView, actions }) {
     }
     ${refusal && html`<p class="field-error" role="alert">${refusal}</p>`}
   </section>`;
-}
-
-/**
- * [{tests, rows}]: tables that fit the card.
- * The checks include every test of the suite that is not selected.
- */
-function splitColumns(tests, rows) {
-  const width = Math.ceil(tests.length / Math.ceil(tests.length / MAX_COLUMNS));
-  const starts = [...tests.keys()].filter((index) => index % width === 0);
-  return starts.map((start) => ({
-    tests: tests.slice(start, start + width),
-    rows: rows.map((row) => ({ ...row, cells: row.cells.slice(start, start + width) })),
-  }));
 }
 
 function List({ title, items }) {

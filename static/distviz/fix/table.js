@@ -3,6 +3,7 @@
 import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
+import { useWidth } from "../lib/width.js";
 import { PoolNotes, PoolTitle } from "../stress/pools.js";
 import { RouteTable } from "../stress/routes.js";
 import { Basis, Table } from "../stress/table.js";
@@ -10,17 +11,25 @@ import { emphasizeValue, keepUnits } from "../stress/text.js";
 import { findCell, isComputed } from "../stress/view.js";
 import { findFix, listRowsOf } from "./rows.js";
 
+// These follow .stress-table in style/stress.css and style/fix.css.
+const HEADINGS_PX = 300;
+const COLUMN_PX = 76;
+const PHONE = "(max-width: 640px)"; // its table is transposed
+
 /** fix: the one that is shown below, if any. */
 export function TableCard({ result, fix, view, changeView, actions, isRunning }) {
   const { tests, rows, measure } = result;
-  const outlined = fix ? listRowsOf(result, fix) : [];
+  const [card, width] = useWidth(HEADINGS_PX + COLUMN_PX, innerWidth);
+  const fitting = matchMedia(PHONE).matches ? tests.length : (width - HEADINGS_PX) / COLUMN_PX;
+  const rowsOfFix = fix ? listRowsOf(result, fix) : [];
+  const isOutlined = (row) => rowsOfFix.some(({ key }) => key === row.key);
   const renderTitle = (row, tabindex) => {
     if (findFix(result, row.key))
       return html`<button
         type="button"
         class="fix-row"
         tabindex=${tabindex}
-        aria-pressed=${outlined.includes(row)}
+        aria-pressed=${isOutlined(row)}
         onClick=${() => changeView({ row: row.key, test: "" })}
       >
         ${renderName(row)}
@@ -32,12 +41,16 @@ export function TableCard({ result, fix, view, changeView, actions, isRunning })
   return html`<section
     class=${`stress-card stress-results fix-results ${isRunning ? "is-running" : ""}`}
     aria-labelledby="fix-measure"
+    ref=${card}
   >
     <h2 id="fix-measure">${measure.heading}</h2>
-    <${Cells}
-      ...${{ tests, rows, measure, renderTitle, outlined, view, changeView, actions }}
-      labelledBy="fix-measure"
-    />
+    ${splitColumns(tests, rows, Math.floor(fitting)).map(
+      (part) => html`<${Cells}
+        ...${{ ...part, measure, renderTitle, view, changeView, actions }}
+        outlined=${part.rows.filter(isOutlined)}
+        labelledBy="fix-measure"
+      />`,
+    )}
     <${PoolNotes} result=${result} actions=${actions} />
     <${Basis} result=${result}>
       ${
@@ -47,6 +60,16 @@ export function TableCard({ result, fix, view, changeView, actions, isRunning })
       }
     </${Basis}>
   </section>`;
+}
+
+/** [{tests, rows}]: tables of about equal width, with at most `maxColumns` tests each. */
+export function splitColumns(tests, rows, maxColumns) {
+  const width = Math.ceil(tests.length / Math.ceil(tests.length / maxColumns));
+  const starts = [...tests.keys()].filter((index) => index % width === 0);
+  return starts.map((start) => ({
+    tests: tests.slice(start, start + width),
+    rows: rows.map((row) => ({ ...row, cells: row.cells.slice(start, start + width) })),
+  }));
 }
 
 function renderName({ title, note }) {
