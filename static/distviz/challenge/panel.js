@@ -2,6 +2,7 @@
 
 import { html, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { markOutdated } from "../lib/outdated.js";
 import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { HandIn } from "./hand_in.js";
@@ -29,6 +30,7 @@ function Panel({ desk, challenge }) {
   return html`<section
     class=${`story challenge-panel ${verdict?.met ? "solved" : ""}`}
     aria-label=${t("Challenge")}
+    ...${markOutdated(Boolean(desk.acting.value))}
   >
     <details open=${open}>
       <summary>

@@ -1,7 +1,7 @@
 // Requests the verdict once the run on the stage is done.
 
-import { useEffect, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
+import { useResult } from "../lib/results.js";
 
 /**
  * {verdict, refused} for the run on the stage and `answer`.
@@ -9,25 +9,10 @@ import { ask } from "../lib/rest.js";
  */
 export function useVerdict(desk, challenge, answer) {
   const { run } = desk.lanes.value[0];
-  const [result, setResult] = useState({});
-  const requestKey = `${run.id} ${answer}`;
-  const done = run.state === "done";
-  useEffect(() => {
-    if (!done) return undefined;
-    const controller = new AbortController();
-    ask(
-      "POST",
-      `/api/challenges/${challenge.key}/judge/`,
-      { run: run.id, answer },
-      { signal: controller.signal },
-    )
-      .then((verdict) => setResult({ requestKey, verdict }))
-      .catch((error) => {
-        if (error.name === "AbortError") return;
-        if (error.field === undefined) throw error;
-        setResult({ requestKey, refused: error.message });
-      });
-    return () => controller.abort();
-  }, [requestKey, done]);
-  return result.requestKey === requestKey ? result : { isChecking: done };
+  const isDone = run.state === "done";
+  const url = `/api/challenges/${challenge.key}/judge/`;
+  const check = (signal) => ask("POST", url, { run: run.id, answer }, { signal });
+  const { value, isOutdated, error } = useResult(`${run.id} ${answer}`, isDone ? check : null);
+  if (error) return { refused: error.message };
+  return isOutdated ? { isChecking: isDone } : { verdict: value };
 }

@@ -5,17 +5,19 @@ import { t } from "../lib/text.js";
 
 const PATIENCE_MS = 500;
 
-/** [task, start]: start(label, work) runs `await work({signal, progress})`; a second start while busy is ignored.
+/** [task, start]: start(label, work) runs `await work({signal, progress})`; a second start while busy is ignored,
+ *  or with `latestWins` stops the first.
  *  task is null or {label, share (0..1, or null where it cannot be told), late, cancel}. */
-export function useTask() {
+export function useTask({ latestWins = false } = {}) {
   const [task, setTask] = useState(null);
   const running = useRef(null);
   useEffect(() => () => running.current?.abort(), []);
   const start = async (label, work) => {
-    if (running.current) return;
+    if (running.current && !latestWins) return;
+    running.current?.abort();
     const controller = new AbortController();
     running.current = controller;
-    const show = (changes) => setTask((now) => ({ ...now, ...changes }));
+    const show = (changes) => running.current === controller && setTask((now) => ({ ...now, ...changes }));
     show({ label, share: null, late: false, cancel: () => controller.abort() });
     const timer = setTimeout(() => show({ late: true }), PATIENCE_MS);
     try {
@@ -24,8 +26,10 @@ export function useTask() {
       if (error.name !== "AbortError") throw error; // stopped by the person: nothing to say
     } finally {
       clearTimeout(timer);
-      running.current = null;
-      setTask(null);
+      if (running.current === controller) {
+        running.current = null;
+        setTask(null);
+      }
     }
   };
   return [task, start];

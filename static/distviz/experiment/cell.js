@@ -5,6 +5,7 @@ import { t, tn } from "../lib/text.js";
 import { extraTitle, extraWords } from "./extras.js";
 import { number, percent, span } from "../lib/format.js";
 import { ask } from "../lib/rest.js";
+import { useResult } from "../lib/results.js";
 import { icon } from "../lib/icons.js";
 import { cellInterval, interval } from "./measures.js";
 import { countWords } from "./sizing.js";
@@ -77,15 +78,8 @@ export function titleOf(model, cell) {
 
 /** The whole cell from the server, once and again when it has grown. */
 export function useCell(url, cell) {
-  const [whole, setWhole] = useState(null);
-  useEffect(() => {
-    if (!cell || cell.done === 0) return undefined;
-    const leave = new AbortController();
-    ask("GET", `${url}cells/${cell.number}/`, undefined, { signal: leave.signal }).then(setWhole, (error) => {
-      if (error.name !== "AbortError" && error.field === undefined) throw error;
-    });
-    return () => leave.abort();
-  }, [cell?.number, cell?.stamp]);
+  const load = (signal) => ask("GET", `${url}cells/${cell.number}/`, undefined, { signal });
+  const { value: whole } = useResult(`${cell?.number} ${cell?.stamp}`, cell?.done > 0 ? load : null);
   return whole?.number === cell?.number ? whole : null;
 }
 

@@ -3,6 +3,7 @@
 import { html, render, signal, useEffect, useMemo, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { ask } from "../lib/rest.js";
+import { poll } from "../lib/retry.js";
 import { Assumptions, Files } from "./downloads.js";
 import { CellView, MetricCell } from "./cell.js";
 import { Grid } from "./grid.js";
@@ -18,8 +19,6 @@ import { Guard } from "../controls/error_boundary.js";
 import { Findings } from "../results/report.js";
 import { ReadingNote } from "../recordings/reading_note.js";
 
-const POLL_MS = 1000;
-const PATIENCE_MS = 8000;
 const GOING = ["queued", "running"];
 
 function Result({ state, urls }) {
@@ -80,18 +79,15 @@ function Calibration({ calibration }) {
 
 /** Asks again, while something goes on, for what is new since the last answer. */
 async function follow(state, url) {
-  let wait = POLL_MS;
-  while (GOING.includes(state.peek().state)) {
-    await new Promise((done) => setTimeout(done, wait));
-    if (document.hidden) continue;
-    const news = await ask("GET", `${url}?since=${state.peek().stamp}`).catch((error) => {
-      if (error.field === undefined) throw error; // our own mistake
-      return error.status === 404 ? { gone: true } : null;
-    });
-    if (news?.gone) return;
-    wait = news ? POLL_MS : Math.min(PATIENCE_MS, wait * 2);
-    if (news) state.value = merged(state.peek(), news);
-  }
+  const isGoing = () => GOING.includes(state.peek().state);
+  const refresh = async () => {
+    const news = await ask("GET", `${url}?since=${state.peek().stamp}`);
+    if (isGoing()) state.value = merged(state.peek(), news); // else a cancellation has overtaken it
+  };
+  await poll(isGoing, refresh).catch((error) => {
+    if (error.field === undefined) throw error; // our own mistake
+    state.value = { ...state.peek(), state: "failed", error: error.message };
+  });
 }
 
 export function start(root, data) {

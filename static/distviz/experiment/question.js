@@ -1,9 +1,10 @@
 // The page of a question about an architecture: a recovery map, or the answer that the
 // inspector shows.
 
-import { html, render, useEffect, useState } from "../lib/html.js";
+import { html, render, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { ask, askSure } from "../lib/rest.js";
+import { useFollowed } from "../lib/results.js";
 import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
@@ -12,7 +13,7 @@ import { follow, QUESTIONS, useOpener } from "./question_api.js";
 import { Recovery } from "./recovery.js";
 
 function Page({ first, urls }) {
-  const [question, setQuestion] = useState(first);
+  const [question, setQuestion] = useFollowed(first, follow);
   const [refusal, setRefusal] = useState("");
   const opener = useOpener();
   const url = `${QUESTIONS}${question.id}/`;
@@ -21,7 +22,6 @@ function Page({ first, urls }) {
     if (error.field === undefined) throw error;
     setRefusal(error.message);
   };
-  useEffect(() => void follow(first, setQuestion).catch(refused), []);
   const refresh = () => ask("GET", url).then(setQuestion);
   const cancel = () => ask("POST", `${experiment}cancel/`).then(refresh);
   const share = () =>

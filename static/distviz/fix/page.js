@@ -4,11 +4,13 @@
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
 import { html, render, useRef, useState } from "../lib/html.js";
+import { markOutdated } from "../lib/outdated.js";
+import { useFollowed } from "../lib/results.js";
 import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { ApplicationCard } from "../stress/application.js";
 import { Head } from "../stress/head.js";
-import { useFollowed, useRequests } from "../stress/page_state.js";
+import { useFacts, useRequests } from "../stress/page_state.js";
 import { ShareDialog } from "../stress/share_dialog.js";
 import { TrafficCard } from "../stress/traffic.js";
 import { encodeView, useView } from "../stress/view.js";
@@ -25,11 +27,12 @@ const Editor = editors.component("Editor");
 
 /** suite: the title and the faults of the corresponding stress test, or null. */
 function Page({ first, suite, mayCreate }) {
-  const [search, show] = useFollowed(first, server);
+  const [search, show] = useFollowed(first, server.follow);
   const [view, changeView] = useView();
   const [dialog, setDialog] = useState("");
   const requests = useRequests();
   const result = search.fix;
+  const facts = useFacts(result);
   const fix = useChosenFix(result, view.row);
   const { from } = view;
   const startAgain = (change, options) =>
@@ -60,10 +63,13 @@ function Page({ first, suite, mayCreate }) {
       document=${search.document}
       tabs=${hasTabs && { current: "fix", other: search.counterpart, openOther }}
     />
-    <div class=${`stress-cards fix-cards ${result.subject === "pools" ? "has-pools" : "has-setups"}`}>
+    <div
+      class=${`stress-cards fix-cards ${result.subject === "pools" ? "has-pools" : "has-setups"}`}
+      ...${markOutdated(facts.isEdited)}
+    >
       <${Verdict} search=${search} actions=${actions} />
-      <${ApplicationCard} application=${result.application} label=${t("Search again")} actions=${actions} />
-      <${TrafficCard} result=${result} label=${t("Search again")} actions=${actions} document=${search.document} />
+      <${ApplicationCard} application=${result.application} label=${t("Search again")} ...${{ facts, actions }} />
+      <${TrafficCard} result=${result} label=${t("Search again")} ...${{ facts, actions }} document=${search.document} />
       ${
         result.tests.length > 0 &&
         html`<${TableCard}

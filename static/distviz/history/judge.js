@@ -2,6 +2,7 @@
 
 import { html, render, useMemo, useState } from "../lib/html.js";
 import { number } from "../lib/format.js";
+import { markOutdated } from "../lib/outdated.js";
 import { upload } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { Busy, Refusal, useTask } from "../controls/progress_button.js";
@@ -16,43 +17,42 @@ import { SIGNS } from "./verdict_table.js";
 const NOTHING_SAID = { object: "", initial: "" };
 
 function Judge({ data }) {
-  const [file, setFile] = useState(null);
-  const [judged, setJudged] = useState(null);
+  const [input, setInput] = useState({ file: null, said: NOTHING_SAID });
+  const [judged, setJudged] = useState(null); // {input, result}
   const [wrong, setWrong] = useState(null);
-  const [task, start] = useTask();
-  const [said, setSaid] = useState(NOTHING_SAID);
-  const choose = (chosen, told = NOTHING_SAID) => {
-    if (!chosen) return;
-    setFile(chosen);
-    setSaid(told);
-    setJudged(null);
-    if (chosen.size > data.bytes_at_most) return setWrong(t("{name} is too large to check: the limit is {size} MB.", { name: chosen.name, size: number(data.bytes_at_most / 2 ** 20) }));
+  const [task, start] = useTask({ latestWins: true });
+  const choose = (file, said = NOTHING_SAID) => {
+    if (!file) return;
+    const chosen = { file, said };
+    setInput(chosen);
     setWrong(null);
-    start(t("Checking {name}", { name: chosen.name }), async (tools) => {
+    start(t("Checking {name}", { name: file.name }), async (tools) => {
+      if (file.size > data.bytes_at_most) return setWrong(t("{name} is too large to check: the limit is {size} MB.", { name: file.name, size: number(data.bytes_at_most / 2 ** 20) }));
       const form = new FormData();
-      form.append("file", chosen);
-      for (const [name, value] of Object.entries(told)) if (value !== "") form.append(name, value);
+      form.append("file", file);
+      for (const [name, value] of Object.entries(said)) if (value !== "") form.append(name, value);
       try {
-        setJudged(await upload(data.urls.judge, form, tools));
+        setJudged({ input: chosen, result: await upload(data.urls.judge, form, tools) });
       } catch (error) {
         if (error.status === undefined) throw error;
         setWrong(error.message);
       }
     });
   };
+  const isShown = judged?.input.file === input.file; // with other settings it stays, so that they can be corrected
   return html`<div class="stack">
-    <${Drop} choose=${choose} file=${file} may=${data.who.may_create} small=${judged !== null} />
+    <${Drop} choose=${choose} file=${input.file} may=${data.who.may_create} small=${isShown} />
     <${Refusal} text=${wrong} />
     <${Busy} task=${task} />
-    ${judged && html`<${Judged} key=${file.name + file.lastModified + JSON.stringify(said)} ...${judged} said=${said} say=${(told) => choose(file, told)} />`}
+    ${isShown && html`<${Judged} key=${judged.input} ...${judged.result} isOutdated=${judged.input !== input} said=${input.said} say=${(said) => choose(input.file, said)} />`}
   </div>`;
 }
 
-function Judged({ histories, report, said, say }) {
+function Judged({ histories, report, isOutdated, said, say }) {
   const [place, setPlace] = useState(0);
   const history = histories[place];
   const desk = useMemo(() => new JudgedDesk(history), [history]);
-  return html`<div class="stack judged">
+  return html`<div class="stack judged" ...${markOutdated(isOutdated)}>
     ${histories.length > 1 && html`<label class="judged-choice"><span>${report.headline}</span>
       <select class="select" onChange=${(event) => setPlace(Number(event.target.value))}>${histories.map((one, number_) => html`<option key=${number_} value=${number_} selected=${number_ === place}>${optionWords(one, number_)}</option>`)}</select></label>`}
     <div role="status"><${VerdictCard} report=${history.report} /></div>
@@ -67,9 +67,9 @@ function Judged({ histories, report, said, say }) {
 function Said({ history, said, say }) {
   const objects = objectWords();
   const initial = (event) => event.target.value !== said.initial && say({ ...said, initial: event.target.value });
-  return html`<div class="row judged-said" role="group" aria-label=${t("Settings not given in the file")}>
+  return html`<div class="row judged-said not-outdated" role="group" aria-label=${t("Settings not given in the file")}>
     <label><span>${t("Data type")}</span>
-      <select class="select" onChange=${(event) => say({ ...said, object: event.target.value })}>${Object.entries(objects).map(([key, words]) => html`<option key=${key} value=${key} selected=${key === history.object}>${words}</option>`)}</select></label>
+      <select class="select" onChange=${(event) => say({ ...said, object: event.target.value })}>${Object.entries(objects).map(([key, words]) => html`<option key=${key} value=${key} selected=${key === (said.object || history.object)}>${words}</option>`)}</select></label>
     ${!["lock", "log"].includes(history.object) && html`<label><span>${t("Initial value")}</span>
       <input class="input" value=${said.initial} placeholder=${history.object === "register" ? JSON.stringify(history.initial) : ""} onChange=${initial} /></label>`}
   </div>`;

@@ -9,11 +9,12 @@ import { Isolation } from "./isolation.js";
 import { Verdicts } from "./verdict_table.js";
 
 export function Judgement({ desk, state, operations }) {
-  return desk.system?.unjudged ? html`<p class="quiet-text small">${desk.system.unjudged}</p>` : html`<${Judged} desk=${desk} state=${state} operations=${operations} />`;
+  if (desk.system?.unjudged) return html`<p class="quiet-text small">${desk.system.unjudged}</p>`;
+  const { run } = desk.lanes.value[Math.min(state.lane.value, desk.lanes.value.length - 1)];
+  return html`<${Judged} key=${run?.id} desk=${desk} run=${run} state=${state} operations=${operations} />`; // a check ends with its run
 }
 
-function Judged({ desk, state, operations }) {
-  const { run } = desk.lanes.value[Math.min(state.lane.value, desk.lanes.value.length - 1)];
+function Judged({ desk, run, state, operations }) {
   const judged = state.judged.value;
   const [task, start] = useTask();
   const [wrong, setWrong] = useState(null);

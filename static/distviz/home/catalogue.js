@@ -86,11 +86,11 @@ export function keepFiltering(place) {
  */
 function loadSearch(form, lines, use) {
   const load = async () => {
-    const response = fetch(form.dataset.index);
+    const response = fetch(form.dataset.index).catch(() => null);
     const { searcher } = await import("./search.js");
     use(searcher({}, lines)); // titles and summaries only, until the index has arrived
-    // rate limited, for example
-    if (!(await response).ok)
+    // offline or rate limited, for example
+    if (!(await response)?.ok)
       return form.elements.q.addEventListener("focus", load, { once: true });
     const index = await (await response).json();
     use(

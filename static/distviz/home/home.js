@@ -2,6 +2,8 @@
 // the search. The server renders everything else.
 
 import { number } from "../lib/format.js";
+import { fetchBytes } from "../lib/rest.js";
+import { retryUntilReached } from "../lib/retry.js";
 import { runInPlace } from "../lib/run_form.js";
 import { t } from "../lib/text.js";
 import { expect } from "../lib/visit.js";
@@ -60,7 +62,8 @@ function labelControls(catalogue) {
 }
 
 async function demonstrate(place, onServer) {
-  const playback = await read(await fetch(place.dataset.playback));
+  const bytes = await retryUntilReached(() => fetchBytes(place.dataset.playback));
+  const playback = await read(new Response(bytes));
   show(place, playback, {
     from_ns: START_NS,
     about: t("Both sides get the same {count} requests. Click a server to crash it.", {

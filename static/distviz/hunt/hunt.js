@@ -1,13 +1,7 @@
 // One hunt. The server writes the page; while the search goes on, what changes is fetched again and put in place.
 
-const POLL_MS = 1000;
-const PATIENCE_MS = 8000;
-
-/** The page as it is now; null where the server cannot be reached for the moment. */
-async function fetched() {
-  const answer = await fetch(location.href, { headers: { Accept: "text/html" }, credentials: "same-origin" }).catch(() => null); // offline
-  return answer?.ok ? new DOMParser().parseFromString(await answer.text(), "text/html") : null;
-}
+import { fetchPage } from "../lib/rest.js";
+import { poll } from "../lib/retry.js";
 
 /** Puts what is new in place, and leaves alone what is as it was: a selection, an open list, the keyboard's place. */
 function refresh(root, page) {
@@ -34,17 +28,15 @@ function replace(section, next) {
   section.replaceWith(next);
 }
 
-async function follow(root) {
-  let wait = POLL_MS;
-  while (root.isConnected && root.querySelector("#hunt-live").dataset.phase) {
-    await new Promise((done) => setTimeout(done, wait));
-    if (document.hidden || !root.isConnected) continue;
-    const page = await fetched();
-    wait = page ? POLL_MS : Math.min(PATIENCE_MS, wait * 2);
-    if (page?.querySelector("#hunt-live")) refresh(root, page);
-  }
-}
-
 export function start(root) {
-  follow(root);
+  const isGoing = () => root.isConnected && root.querySelector("#hunt-live").dataset.phase;
+  const update = async () => {
+    const page = await fetchPage(location.href);
+    if (page.querySelector("#hunt-live")) refresh(root, page);
+    else location.reload(); // the server asks to sign in
+  };
+  poll(isGoing, update).catch((error) => {
+    if (error.field === undefined) throw error;
+    location.reload(); // the server's page says why the hunt can no longer be seen
+  });
 }

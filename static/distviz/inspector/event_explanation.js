@@ -1,8 +1,9 @@
 // Why something happened: the events that led to it, each a sentence that leads to its moment.
 
 import { moment } from "../lib/format.js";
-import { html, useEffect, useRef, useState } from "../lib/html.js";
+import { html, useEffect, useRef } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { useResult } from "../lib/results.js";
 import { t } from "../lib/text.js";
 
 /** Shown while desk.why holds {event, at_ns, lane}. */
@@ -13,13 +14,8 @@ export function Why({ desk }) {
 
 function Causes({ desk, why }) {
   const { run } = desk.lanes.value[why.lane ?? 0] ?? desk.lanes.value[0];
-  const [told, setTold] = useState(null);
-  useEffect(() => {
-    const leaving = new AbortController();
-    desk.feed.why(run.id, why.event, { signal: leaving.signal })
-      .then(setTold, (error) => error.name !== "AbortError" && setTold({ error: error.message }));
-    return () => leaving.abort();
-  }, [run.id, why.event]);
+  const { value, isOutdated, error } = useResult(run.id, (signal) => desk.feed.why(run.id, why.event, { signal }));
+  const told = isOutdated ? null : value;
   useEffect(() => {
     if (!why.seeks || !told?.slice) return;
     why.seeks = false; // only once, because the reader may move on
@@ -29,12 +25,12 @@ function Causes({ desk, why }) {
   useEffect(() => {
     // The button may be far below. Without a click, an embed must not scroll the page around it.
     if (navigator.userActivation?.hasBeenActive) head.current?.scrollIntoView({ block: "nearest" });
-  }, [why, told]);
+  }, [why, told, error]);
   return html`<section class="why" aria-labelledby="why-title">
     <header class="why-head" ref=${head}><h3 id="why-title">${t("Why?")}</h3>
       <button type="button" class="button quiet icon small" aria-label=${t("Close the explanation")} onClick=${() => (desk.why.value = null)}>${icon("close")}</button></header>
-    ${!told && html`<p class="quiet-text small" role="status">${t("Tracing the causes…")}</p>`}
-    ${told?.error && html`<p class="field-error" role="alert">${told.error}</p>`}
+    ${!told && !error && html`<p class="quiet-text small" role="status">${t("Tracing the causes…")}</p>`}
+    ${error && html`<p class="field-error" role="alert">${error.message}</p>`}
     ${told?.slice && html`<ol class="why-slice">${told.slice.map((step) => html`<${Step} key=${`${step.event}/${step.what}`} desk=${desk} step=${step} last=${step.event === told.event} lane=${why.lane ?? 0} />`)}</ol>
       ${told.broken_rule && html`<ol class="why-slice"><${Step} desk=${desk} step=${told.broken_rule} lane=${why.lane ?? 0} /></ol>`}
       ${told.engine_version && told.engine_version !== run.engine_version && html`<p class="quiet-text small">${t("This run was computed with engine version {older}. It was recomputed with version {version} for this explanation, and all events are identical.", { older: run.engine_version, version: told.engine_version })}</p>`}

@@ -2,7 +2,10 @@
 
 import { t } from "./text.js";
 
-/** The attributes that dim an element, and give screen readers a word before its content. */
+/**
+ * The attributes that dim an element, and give screen readers a word before its content.
+ * A child with the class "not-outdated", such as a form among the results, is not dimmed.
+ */
 export function markOutdated(isOutdated) {
   return { "data-outdated": isOutdated ? t("Outdated result:") : null };
 }

@@ -2,6 +2,8 @@
 
 import { t } from "./text.js";
 
+const GATEWAY_ERRORS = [502, 503, 504];
+
 /** Who answers, and where the pages of runs are. Without a server, site/backend.js replaces these, sets `local`, and names in
  *  `installation` the page about what needs one. */
 export const backend = {
@@ -17,6 +19,9 @@ export class Refusal extends Error {
   }
 }
 
+/** No response came, or only that of a proxy in front of the server. */
+export class Unreachable extends Refusal {}
+
 /** The token that every page carries in its language form. */
 export function csrf() {
   return document.querySelector("input[name=csrfmiddlewaretoken]")?.value ?? "";
@@ -27,19 +32,26 @@ export async function ask(method, url, body, { signal, key, referrer } = {}) {
   const headers = { Accept: "application/json", "X-CSRFToken": csrf(), ...(key && { "Idempotency-Key": key }) };
   if (body !== undefined) headers["Content-Type"] = "application/json";
   const options = { method, headers, signal, referrer, credentials: "same-origin", body: body === undefined ? undefined : JSON.stringify(body) };
-  const answer = await backend.fetch(url, options).catch((error) => {
-    throw error.name === "AbortError" ? error : unreachable();
-  });
-  return understood(answer.status, await answer.text());
+  return understood(...await receive(backend.fetch(url, options)));
 }
 
 /** Like `ask`, but posts a JSON file without reading it. */
 export async function askWithFile(url, file) {
   const headers = { Accept: "application/json", "Content-Type": "application/json", "X-CSRFToken": csrf() };
-  const answer = await fetch(url, { method: "POST", headers, credentials: "same-origin", body: file }).catch(() => {
-    throw unreachable();
-  });
-  return understood(answer.status, await answer.text());
+  return understood(...await receive(fetch(url, { method: "POST", headers, credentials: "same-origin", body: file })));
+}
+
+/** Like `ask`, but gets a file's bytes. `options`: those of `fetch`. */
+export async function fetchBytes(url, options) {
+  const [status, buffer] = await receive(fetch(url, options), "arrayBuffer");
+  if (status !== 200) throw refusalOf(status, null);
+  return new Uint8Array(buffer);
+}
+
+/** The same for a page of the server, as a Document. */
+export async function fetchPage(url, signal) {
+  const bytes = await fetchBytes(url, { headers: { Accept: "text/html" }, signal });
+  return new DOMParser().parseFromString(new TextDecoder().decode(bytes), "text/html");
 }
 
 const last = { body: "", key: "" };
@@ -96,14 +108,29 @@ export function upload(url, form, { signal, progress = () => {} } = {}) {
   });
 }
 
+/** [status, body] of a pending response. The connection may also break in the middle of the body. */
+async function receive(pending, format = "text") {
+  try {
+    const response = await pending;
+    return [response.status, await response[format]()];
+  } catch (error) {
+    throw error.name === "AbortError" ? error : unreachable();
+  }
+}
+
 function unreachable() {
-  return new Refusal(t("The server could not be reached. Your input has not been lost; try again in a moment."));
+  return new Unreachable(t("The server could not be reached. Your input has not been lost; try again in a moment."));
 }
 
 function understood(status, text) {
   const answer = parsed(text);
   if (status >= 200 && status < 300) return answer;
-  throw new Refusal(answer?.error ?? t("The server returned error {status}.", { status }), answer?.field ?? "", status);
+  throw refusalOf(status, answer);
+}
+
+function refusalOf(status, answer) {
+  const Failure = !answer?.error && GATEWAY_ERRORS.includes(status) ? Unreachable : Refusal;
+  return new Failure(answer?.error ?? t("The server returned error {status}.", { status }), answer?.field ?? "", status);
 }
 
 function parsed(text) {

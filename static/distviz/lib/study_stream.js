@@ -1,9 +1,9 @@
 // Receives the results of a study over the WebSocket (simulator/web/socket/studies.py).
 
-import { ask, Refusal } from "./rest.js";
+import { reportConnection } from "./connection_notice.js";
+import { ask, Refusal, Unreachable } from "./rest.js";
+import { isFinal } from "./retry.js";
 import { Socket } from "./socket.js";
-
-const FINAL_STATUSES = [401, 403, 404];
 
 export function isRunning(study) {
   return study?.state === "queued" || study?.state === "running";
@@ -57,6 +57,7 @@ class StudyStream {
 
   end(error) {
     this.#socket.close();
+    reportConnection(this, false);
     if (error) this.#settle.reject(error);
     else this.#settle.resolve();
   }
@@ -84,13 +85,16 @@ class StudyStream {
       const study = await ask("GET", this.#url);
       if (!this.#received) this.#update(study); // otherwise the socket is back, with newer results
     } catch (error) {
-      if (!(error instanceof Refusal) || FINAL_STATUSES.includes(error.status)) this.end(error);
+      if (isFinal(error)) this.end(error);
+      else if (!this.#received)
+        reportConnection(this, error instanceof Unreachable && !this.#socket.closed);
     }
   }
 
   /** The scenario is only in the first state. */
   #update(study) {
     if (this.#socket.closed) return;
+    reportConnection(this, false);
     this.#show({ ...this.#first, ...study });
     if (!isRunning(study)) this.end();
   }

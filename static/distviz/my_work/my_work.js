@@ -37,16 +37,12 @@ function addressWith(changes) {
 }
 
 function searchAsTyped(form, rows) {
-  let timer;
-  const search = () =>
-    rows.show(addressWith({ q: form.elements.q.value.trim(), page: "", older: "" }));
-  form.addEventListener("input", () => {
-    clearTimeout(timer);
-    timer = setTimeout(search, TYPING_MS);
-  });
+  const search = (delay_ms) =>
+    rows.showLater(addressWith({ q: form.elements.q.value.trim(), page: "", older: "" }), delay_ms);
+  form.addEventListener("input", () => search(TYPING_MS));
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    search();
+    search(0);
   });
 }
 

@@ -2,8 +2,9 @@
 // it on a click.
 
 import { moment } from "../lib/format.js";
-import { html, render, useEffect, useState } from "../lib/html.js";
+import { html, render, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
+import { useResult } from "../lib/results.js";
 import { t } from "../lib/text.js";
 import { createRuns } from "./linked_runs.js";
 
@@ -43,22 +44,14 @@ function parsed(text) {
 
 function Form({ given }) {
   const [text, setText] = useState(given);
-  const [checked, setChecked] = useState({});
+  const [failure, setFailure] = useState(null);
   const [status, setStatus] = useState("");
   const isProgram = PROGRAM.test(text);
   const { link, search } = (!isProgram && parsed(text)) || {};
-  const { preview, error } = checked.link === link ? checked : {};
-  useEffect(() => {
-    let isCurrent = true;
-    const settle = (result) => isCurrent && setChecked({ link, ...result });
-    const check = () =>
-      ask("POST", "/open/preview/", { link }).then(
-        (found) => settle({ preview: found }),
-        ({ message }) => settle({ error: message }),
-      );
-    setTimeout(() => link && isCurrent && check(), TYPING_MS);
-    return () => (isCurrent = false);
-  }, [link]);
+  const check = (signal) => ask("POST", "/open/preview/", { link }, { signal });
+  const checked = useResult(link, link ? check : null, { delay_ms: TYPING_MS });
+  const preview = !checked.isOutdated && checked.value;
+  const error = failure && failure.link === link ? failure.message : checked.error?.message;
   const open = async (event) => {
     event.preventDefault();
     setStatus(t("Opening…"));
@@ -68,8 +61,8 @@ function Form({ given }) {
       );
       tabStorage((storage) => storage.removeItem(PENDING));
       location.replace(url + search);
-    } catch (failure) {
-      setChecked({ link, preview, error: failure.message });
+    } catch ({ message }) {
+      setFailure({ link, message });
       setStatus("");
     }
   };

@@ -3,6 +3,9 @@
 
 import { ago } from "../controls/relative_time.js";
 import { drawSketches } from "../gallery/thumbnail.js";
+import { setOutdated } from "../lib/outdated.js";
+import { Refusal, fetchPage } from "../lib/rest.js";
+import { retryUntilReached } from "../lib/retry.js";
 import { prepare } from "../lib/visit.js";
 
 const POLL_MS = 1000;
@@ -14,6 +17,7 @@ export class Rows {
    * The markup of each element as the server sent it, before times and thumbnails were filled in.
    */
   #sent = new WeakMap();
+  #shownAddress = location.href;
   #request = null;
   #timer = 0;
   #wait_ms = POLL_MS;
@@ -25,28 +29,40 @@ export class Rows {
     this.#complete(cards);
   }
 
+  /** Shows the page at `address` after a delay, unless another is asked for meanwhile. */
+  showLater(address, delay_ms) {
+    this.#leaveFor(address);
+    this.#timer = setTimeout(() => this.show(address), delay_ms);
+  }
+
   /** Shows the page at `address`, and makes that the browser's. */
   async show(address = location.href) {
     history.replaceState(history.state, "", address);
-    clearTimeout(this.#timer);
-    this.#request?.abort();
+    this.#leaveFor(address);
     const { signal } = (this.#request = new AbortController());
     try {
-      const response = await fetch(address, { signal });
-      if (!response.ok) return this.#poll(true);
-      const page = new DOMParser().parseFromString(await response.text(), "text/html");
+      const page = await retryUntilReached(() => fetchPage(address, signal), signal);
       if (!page.querySelector("[data-part=rows]")) return location.reload(); // the last row is gone
       await prepare(page); // loads the thumbnails of further systems
-      if (!signal.aborted) this.#take(page);
+      if (!signal.aborted) this.#take(page, address);
     } catch (error) {
-      if (error instanceof TypeError)
-        this.#poll(true); // the server cannot be reached
-      else if (error.name !== "AbortError") throw error;
+      if (signal.aborted) return;
+      // A TypeError is a module that could not be downloaded.
+      if (!(error instanceof Refusal || error instanceof TypeError)) throw error;
+      this.#poll(true);
     }
   }
 
-  #take(page) {
+  #leaveFor(address) {
+    clearTimeout(this.#timer);
+    this.#request?.abort();
+    setOutdated(this.list, address !== this.#shownAddress);
+  }
+
+  #take(page, address) {
     if (this.list.querySelector("dialog[open]")) return this.#poll(false);
+    this.#shownAddress = address;
+    setOutdated(this.list, false);
     const list = page.querySelector("[data-part=rows]");
     const sheets = new Set(
       [...document.querySelectorAll("link[rel=stylesheet]")].map((link) =>

@@ -3,6 +3,7 @@
 import { saveText } from "../controls/file_transfer.js";
 import { number } from "../lib/format.js";
 import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
+import { markOutdated } from "../lib/outdated.js";
 import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { Findings, Tables, VerdictCard } from "../results/report.js";
@@ -25,14 +26,16 @@ export function Outcome({ workspace }) {
     if ((result || failure) && document.activeElement.matches(".editor-run"))
       summary.current.scrollIntoView({ block: "nearest" });
   }, [result, failure]);
-  return html`<div class="report editor-outcome">
+  const isOutdated = Boolean(result || failure) && !workspace.isTested;
+  return html`<div class="report editor-outcome" ...${markOutdated(isOutdated)}>
+    ${
+      isOutdated &&
+      html`<p class="note not-outdated" role="status">
+        ${t("The code or its settings have changed since this test.")}
+      </p>`
+    }
     <div class="exercise-part" aria-live="polite" ref=${summary}>
       ${failure && html`<p class="note warning editor-failure">${failure}</p>`}
-      ${
-        result &&
-        !workspace.isTested &&
-        html`<p class="note">${t("The code or its settings have changed since this test.")}</p>`
-      }
       ${
         result?.error &&
         html`<p class="note error editor-error">

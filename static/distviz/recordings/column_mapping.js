@@ -1,9 +1,8 @@
 // How a file is read: its format, what the time is that of, how many servers there are today, which column is what.
 
-import { html, useEffect, useRef, useState } from "../lib/html.js";
+import { html, useEffect, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { readField } from "../lib/typed_numbers.js";
-import { same } from "../lib/schema.js";
 import { withLabels } from "../controls/field_names.js";
 import { CurrentSetup, HashKey } from "./current_setup.js";
 
@@ -21,32 +20,28 @@ const CONDITIONS = ["path=/api/*", "server=10.0.1.*", "backend=app", "status!=40
 
 const UNKNOWN = { servers: "", workers: "", strategy: "" };
 
-/** `preview(settings)` is called a moment after a change; `keep(settings, name)` at the end. `titles`: of formats.
- *  For `settings`, see import_state.js. */
-export function MappingForm({ look, file, titles, strategies, wrong, busy, preview, keep }) {
-  const [mapping, setMapping] = useState(look.mapping);
-  const [setup, setSetup] = useState(UNKNOWN);
+/** `edit(settings)` is called at a change, `preview(settings)` a moment after it, and `keep(settings, name)` at the end. `titles`: of formats.
+ *  For `log` and `settings`, see import_state.js. */
+export function MappingForm({ log, titles, strategies, wrong, busy, edit, preview, keep }) {
+  const { file, look, edited } = log;
+  const settings = edited ?? { ...UNKNOWN, ...log.settings, mapping: look.mapping }; // what was left open is known from the preview
+  const { mapping, ...setup } = settings;
   const [name, setName] = useState(file.name.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson))?(\.gz)?$/i, ""));
-  const asked = useRef({ mapping: look.mapping, setup: UNKNOWN });
-  const settings = { mapping, ...setup };
+  const [asked, setAsked] = useState(null);
   useEffect(() => {
-    asked.current = { ...asked.current, mapping: look.mapping };
-    setMapping(look.mapping); // what was left open is known now
-  }, [look]);
-  useEffect(() => {
-    const now = { mapping, setup };
-    if (busy || same(now, asked.current)) return undefined;
+    if (busy || !edited || edited === asked) return undefined;
     const timer = setTimeout(() => {
-      asked.current = now;
-      preview(settings);
+      setAsked(edited);
+      preview(edited);
     }, CALM_MS);
     return () => clearTimeout(timer);
-  }, [mapping, setup, busy]);
+  }, [edited, asked, busy]);
+  const setMapping = (mapping) => edit({ ...settings, mapping });
   const change = (part) => {
     const open = Object.keys(part).flatMap((role) => SETTLED_BY[role] ?? []);
     setMapping({ ...Object.fromEntries(Object.entries(mapping).filter(([field]) => !open.includes(field))), ...part });
   };
-  const stale = !same({ mapping, setup }, asked.current) || !same(mapping, look.mapping);
+  const isReading = edited && (busy || edited !== asked); // else the reading has failed or was cancelled
   const submit = (event) => {
     event.preventDefault();
     keep(settings, name.trim() || file.name);
@@ -57,13 +52,14 @@ export function MappingForm({ look, file, titles, strategies, wrong, busy, previ
     <${Form} ...${shared} titles=${titles} ask=${setMapping} />
     <${Select} id="time_is" label=${t("Timestamp position")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
     <${CurrentSetup} setup=${setup} found=${look.reading?.setup} strategies=${strategies} wrong=${wrong}
-      change=${(part) => setSetup({ ...setup, ...part })} />
+      change=${(part) => edit({ ...settings, ...part })} />
     <${HashKey} mapping=${mapping} wrong=${shared.wrongAt("hash")} pick=${(hash) => change({ hash })} />
     <${Columns} ...${shared} />
     <${RowConditions} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
-    <button type="submit" class="button primary" disabled=${busy || stale}>${t("Import")}</button>
-    ${stale && !wrong && html`<p class="field-help" role="status">${t("Re-reading the file with these columns…")}</p>`}
+    <button type="submit" class="button primary" disabled=${busy || Boolean(edited)}>${t("Import")}</button>
+    ${isReading && html`<p class="field-help" role="status">${t("Re-reading the file with these columns…")}</p>`}
+    ${edited && !isReading && !wrong?.field && html`<button type="button" class="button" onClick=${() => preview(edited)}>${t("Try again")}</button>`}
   </form>`;
 }
 

@@ -15,7 +15,10 @@ const PROXY_CONFIG = "proxy_config";
  * server's Refusal.
  */
 export class ImportState {
-  /** {file, look: its preview or null, settings: {mapping, servers, workers, strategy}} */
+  /**
+   * {file, look: its preview or null, settings: {mapping, servers, workers, strategy}, edited}.
+   * `settings` are those of the preview, and `edited` those in the form, if they are newer.
+   */
   log = signal(null);
 
   /** What traces do not record, as typed. */
@@ -35,10 +38,15 @@ export class ImportState {
     return this.#handOver(all);
   }
 
+  editSettings(edited) {
+    this.log.value = { ...this.log.peek(), edited };
+  }
+
   async readLog(settings, tools) {
     const { file } = this.log.peek();
     const look = await upload(this.urls.preview, formData({ ...settings, file }), tools);
-    this.log.value = { file, settings, look };
+    const { edited } = this.log.peek();
+    this.log.value = { file, settings, look, edited: edited === settings ? null : edited };
   }
 
   /** Resolves to the URL of the recording. */
@@ -69,7 +77,7 @@ export class ImportState {
   async #handOver(chosen) {
     const log = chosen.some(isNamedLikeLog) ? null : this.log.peek();
     const all = log ? [...chosen, { path: log.file.name, file: log.file }] : chosen;
-    if (!(await openEditor(all, describeConditions(log?.settings ?? {}))))
+    if (!(await openEditor(all, describeConditions(log?.edited ?? log?.settings ?? {}))))
       throw new Refusal(t("The editor could not be opened. Try again in a moment."), "file");
     return null;
   }

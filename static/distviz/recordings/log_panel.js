@@ -2,6 +2,7 @@
 // before it can be read.
 
 import { html } from "../lib/html.js";
+import { markOutdated } from "../lib/outdated.js";
 import { t } from "../lib/text.js";
 import { MappingForm } from "./column_mapping.js";
 import { Doubts, RecordingFacts } from "./contents.js";
@@ -9,7 +10,8 @@ import { Question } from "./question.js";
 import { Reading } from "./reading.js";
 
 /** `log`: see import_state.js. `form`: the other properties of MappingForm. */
-export function LogPanel({ log: { file, look }, ...form }) {
+export function LogPanel({ log, ...form }) {
+  const { file, look, edited } = log;
   const { wrong, busy, preview } = form;
   if (!look)
     return (
@@ -17,8 +19,9 @@ export function LogPanel({ log: { file, look }, ...form }) {
       !busy &&
       html`<${Question} wrong=${wrong} answer=${(mapping) => preview({ mapping })} />`
     );
+  const outdated = markOutdated(Boolean(edited));
   return html`<div class="import-grid log-preview">
-    <div class="stack" aria-live="polite">
+    <div class="stack" aria-live="polite" ...${outdated}>
       <${Doubts}
         warnings=${look.warnings.filter((sentence) => sentence !== look.reading?.work)}
         refused=${look.refused}
@@ -26,8 +29,8 @@ export function LogPanel({ log: { file, look }, ...form }) {
       />
       <${Reading} reading=${look.reading} warned />
     </div>
-    <${MappingForm} key=${file.name} look=${look} file=${file} ...${form} />
-    <div class="stack">
+    <${MappingForm} key=${file.name} log=${log} ...${form} />
+    <div class="stack" ...${outdated}>
       <${RecordingFacts} look=${look} rows=${look.rows} />
       <${FirstRows} look=${look} />
     </div>

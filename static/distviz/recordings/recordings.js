@@ -59,6 +59,7 @@ function Import({ data }) {
       <${TraceFields} facts=${state.facts} wrong=${wrong} /></section>`}
     ${log && html`<${Guard} key="log" View=${LogPanel} title=${t("Import settings")} given=${{
       log, wrong, busy, titles: data.format_titles, strategies: data.strategies,
+      edit: (settings) => state.editSettings(settings),
       preview: (settings) => reading(log.file, (tools) => state.readLog(settings, tools)),
       keep: (settings, name) => guarded(t("Importing {name}", { name }), (tools) => state.importLog(settings, name, tools)) }} />`}
   </div>`;

@@ -1,8 +1,10 @@
 // The server's warnings about the options in a form, such as settings that the chosen
 // strategy ignores.
 
-import { html, useEffect, useRef, useState } from "../lib/html.js";
+import { html } from "../lib/html.js";
+import { markOutdated } from "../lib/outdated.js";
 import { ask } from "../lib/rest.js";
+import { useResult } from "../lib/results.js";
 import { tn } from "../lib/text.js";
 import { Warnings } from "../recordings/reading_note.js";
 
@@ -13,35 +15,25 @@ const DEBOUNCE_MS = 1000;
  * A new warning unfolds the list.
  */
 export function SetupWarnings({ form, initial, url }) {
-  const [warnings, setWarnings] = useState(initial);
-  const { config } = form.document.value;
-  const checked = useRef(form.base.peek().config);
-  useEffect(() => {
-    if (!url || config === checked.current || form.problems().length > 0) return undefined;
-    const request = new AbortController();
-    const timer = setTimeout(async () => {
-      checked.current = config;
-      try {
-        setWarnings(
-          (await ask("POST", url, { document: form.document.peek() }, { signal: request.signal }))
-            .warnings,
-        );
-      } catch (error) {
-        // a validation error is reported on submission
-        if (error.field === undefined && error.name !== "AbortError") throw error;
-      }
-    }, DEBOUNCE_MS);
-    return () => {
-      clearTimeout(timer);
-      request.abort();
-    };
-  }, [config]);
+  const document = form.document.value;
+  const check = (signal) => ask("POST", url, { document }, { signal });
+  // A validation error is reported on submission.
+  const { value, isOutdated } = useResult(
+    document.config,
+    url && form.problems().length === 0 ? check : null,
+    {
+      first: { input: form.base.peek().config, value: { warnings: initial } },
+      delay_ms: DEBOUNCE_MS,
+    },
+  );
+  const { warnings } = value;
   if (!warnings?.length) return null;
   const count = tn("{count} warning", "{count} warnings", warnings.length, {
     count: warnings.length,
   });
   return html`<details
     class="setup-warnings"
+    ...${markOutdated(isOutdated)}
     open=${warnings.some((warning) => !initial?.includes(warning))}
   >
     <summary><span class="tag unknown">${count}</span></summary>

@@ -116,7 +116,6 @@ export class Acting {
     this.coming = null;
     this.#enter(lanes, comparison);
     history.pushState({}, "", addressOf(lanes, comparison, this.desk.cursor.peek()));
-    this.desk.acting.value = null;
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.desk.play(); // so that what follows is seen
     this.desk.toast(this.#said(lanes, acting), { undo: () => this.#return(parent) });
     if (lanes[0].run.older) this.desk.toast(enginesOf(lanes[0].run).words);
@@ -148,8 +147,10 @@ export class Acting {
   }
 
   async #fetch(url) {
+    const from = this.current;
     try {
       const made = await ask("GET", url);
+      if (this.current !== from) return; // the stage has moved on meanwhile
       const lanes = lanesOf(made.runs ?? [made], this.desk.system);
       this.#return({ lanes, comparison: made.runs ? { id: made.id, title: made.title, parent: made.parent } : null });
     } catch (error) {
@@ -177,6 +178,7 @@ export class Acting {
   }
 
   #enter(lanes, comparison) {
+    this.cancel(); // a pending Branch belongs to the lanes that leave
     const before = this.desk.lanes.peek();
     batch(() => {
       this.desk.lanes.value = lanes;

@@ -8,7 +8,8 @@
 //   judges(run), verdicts(run, {signal})                 the same of the history of its clients
 
 import { signal } from "../lib/html.js";
-import { ask } from "../lib/rest.js";
+import { ask, fetchBytes } from "../lib/rest.js";
+import { retryUntilReached } from "../lib/retry.js";
 import { Socket } from "../lib/socket.js";
 import { t } from "../lib/text.js";
 import { NEWEST, readFrame } from "../trace/decode.js";
@@ -136,10 +137,11 @@ export class Feeder {
   }
 
   async #pollRun(id, store) {
-    const run = await ask("GET", `/api/runs/${id}/`).catch(() => null); // unreachable: the banner says so already
-    if (!run) return;
+    const isPolling = () => this.connection.peek().state === "polling";
+    const run = await retryUntilReached(() => isPolling() && ask("GET", `/api/runs/${id}/`)).catch(() => null); // refused: the next round asks again
+    if (!run || !isPolling()) return; // a socket that is back has newer news
     this.heard.run(run);
-    while (store.contiguous + 1 < run.segments && this.connection.peek().state === "polling") {
+    while (store.contiguous + 1 < run.segments && isPolling()) {
       const number = store.contiguous + 1;
       const payload = await fetchSegment(id, number);
       if (!payload) return;
@@ -148,7 +150,6 @@ export class Feeder {
   }
 }
 
-async function fetchSegment(run, number) {
-  const answer = await fetch(`/api/runs/${run}/segments/${number}/?v=${NEWEST}`).catch(() => null); // offline: asked again later
-  return answer?.ok ? new Uint8Array(await answer.arrayBuffer()) : null;
+function fetchSegment(run, number) {
+  return fetchBytes(`/api/runs/${run}/segments/${number}/?v=${NEWEST}`).catch(() => null); // offline: asked again later
 }

@@ -3,6 +3,7 @@
 import { effect, html, render, signal, useEffect } from "../lib/html.js";
 import { listen } from "../lib/keys.js";
 import { urlSeconds } from "../lib/format.js";
+import { markOutdated } from "../lib/outdated.js";
 import { backend } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { setRewordedSentences } from "../inspector/values.js";
@@ -210,7 +211,7 @@ function Views({ desk, acting, pictures }) {
   const lanes = desk.lanes.value;
   const { kernel, system, cursor } = desk;
   const seek = (t_ns) => desk.seek(t_ns);
-  const view = (tab, content) => html`<div class=${`view view-${tab}`} role="tabpanel" id=${`view-${tab}`} key=${tab} aria-labelledby=${`tab-${tab}`} hidden=${tab !== current}>${content}</div>`;
+  const view = (tab, content, attributes = {}) => html`<div class=${`view view-${tab}`} ...${attributes} role="tabpanel" id=${`view-${tab}`} key=${tab} aria-labelledby=${`tab-${tab}`} hidden=${tab !== current}>${content}</div>`;
   const guarded = (View, given) => html`<${Guard} View=${View} given=${given} title=${views(desk).find(({ key }) => key === current).title} />`;
   useEffect(() => loadView(kernel, current), [current]);
   return html`<div class="views">
@@ -218,7 +219,7 @@ function Views({ desk, acting, pictures }) {
       ${kernel.Beside && html`<${kernel.Beside} desk=${desk} />`}`)}
     ${kernel.tabs().map(({ key, View }) => view(key, current === key && guarded(View, { desk, acting })))}
     ${view("charts", current === "charts" && guarded(Charts, { lanes: desk.lanes, cursor, readout: desk.readout, frames: () => desk.frames(), seek, kernel, system }))}
-    ${view("results", current === "results" && guarded(Results, { desk }))}
+    ${view("results", current === "results" && guarded(Results, { desk }), markOutdated(desk.acting.value !== null))}
     ${view("log", current === "log" && guarded(Log, { desk }))}
   </div>`;
 }

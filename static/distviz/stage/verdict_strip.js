@@ -2,6 +2,7 @@
 // suggested next step.
 
 import { computed, html, useMemo } from "../lib/html.js";
+import { markOutdated } from "../lib/outdated.js";
 import { sentences } from "../lib/status.js";
 import { t, tn } from "../lib/text.js";
 import { barred } from "./actions.js";
@@ -33,6 +34,7 @@ export function VerdictStrip({ desk, acting, first = null }) {
     class=${`verdict-strip ${current?.tone ?? ""}`}
     role="group"
     aria-label=${t("Current status")}
+    ...${markOutdated(Boolean(desk.acting.value))}
   >
     <p title=${current && sentences(current.words, current.more)}>
       ${emphasised(current)}

@@ -1,34 +1,33 @@
 // The three facts of a Deployment that no manifest has. Stating one starts the stress test or the
 // search again.
 
-import { html, useState } from "../lib/html.js";
+import { html } from "../lib/html.js";
 import { NumberBox } from "../lib/number_box.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "./text.js";
 
-/** application: that of a result. label: of the button. actions: see TrafficCard. */
-export function ApplicationCard({ application, label, actions }) {
+/** application: that of a result. label: of the button. facts, actions: see TrafficCard. */
+export function ApplicationCard({ application, label, facts, actions }) {
   if (!application) return null;
   const { inputs, text } = application;
   const advice = inputs.some((input) => input.is_assumed)
     ? t("The verdict rests on these. Replace an assumption if you know better.")
     : t("The verdict rests on these.");
-  return html`<section class="stress-card stress-traffic" aria-labelledby="stress-application">
+  return html`<section class="stress-card stress-traffic not-outdated" aria-labelledby="stress-application">
     <div>
       <h2 id="stress-application">${t("Not in the manifest")}</h2>
       <p>${actions.stateTraffic ? advice : keepUnits(text)}</p>
     </div>
-    ${actions.stateTraffic && html`<${ApplicationForm} ...${{ inputs, label, actions }} />`}
+    ${actions.stateTraffic && html`<${ApplicationForm} ...${{ inputs, label, facts, actions }} />`}
   </section>`;
 }
 
-function ApplicationForm({ inputs, label, actions }) {
-  const [typed, setTyped] = useState({});
+function ApplicationForm({ inputs, label, facts, actions }) {
   const refusal = actions.refusalAt("application");
-  const entered = Object.entries(typed).filter(([, value]) => value || value === 0);
+  const hasEntries = Object.keys(facts.entered).length > 0;
   const submit = (event) => {
     event.preventDefault();
-    if (entered.length > 0) actions.stateTraffic(Object.fromEntries(entered), "application");
+    if (hasEntries) actions.stateTraffic(facts.entered, "application");
     else event.currentTarget.elements[0].focus();
   };
   return html`<form onSubmit=${submit}>
@@ -36,12 +35,12 @@ function ApplicationForm({ inputs, label, actions }) {
       (input) => html`<${ApplicationField}
         key=${input.key}
         input=${input}
-        typed=${typed[input.key]}
-        change=${(value) => setTyped((before) => ({ ...before, [input.key]: value }))}
+        typed=${facts.typed[input.key]}
+        change=${(value) => facts.change(input.key, value)}
       />`,
     )}
     <button
-      class=${`button ${entered.length > 0 ? "primary" : ""}`}
+      class=${`button ${hasEntries ? "primary" : ""}`}
       aria-disabled=${actions.busy === "application"}
     >
       ${label}

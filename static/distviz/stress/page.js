@@ -4,12 +4,14 @@
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
 import { html, render, useRef, useState } from "../lib/html.js";
+import { markOutdated } from "../lib/outdated.js";
+import { useFollowed } from "../lib/results.js";
 import { isRunning } from "../lib/study_stream.js";
 import { t } from "../lib/text.js";
 import { ApplicationCard } from "./application.js";
 import { CellPanel } from "./cell_panel.js";
 import { Head } from "./head.js";
-import { useFollowed, useRequests } from "./page_state.js";
+import { useFacts, useRequests } from "./page_state.js";
 import { ShareDialog } from "./share_dialog.js";
 import { TableCard } from "./table.js";
 import { TrafficCard } from "./traffic.js";
@@ -21,12 +23,13 @@ const editors = new LazyModule(() => import("./editors.js"));
 const Editor = editors.component("Editor");
 
 function Page({ first, transport, mayCreate }) {
-  const [test, show] = useFollowed(first, transport);
+  const [test, show] = useFollowed(first, transport.follow);
   const [view, changeView] = useView();
   const [dialog, setDialog] = useState("");
   const requests = useRequests();
   const panel = useRef(null);
   const { stress } = test;
+  const facts = useFacts(stress);
   const selected =
     findCell(stress, view.row, view.test) ?? (stress.focus && findCell(stress, ...stress.focus));
   const colourOf = (key) => test.colours?.[key] && `var(${test.colours[key]})`;
@@ -59,10 +62,10 @@ function Page({ first, transport, mayCreate }) {
         }
       }
     />
-    <div class="stress-cards">
+    <div class="stress-cards" ...${markOutdated(facts.isEdited)}>
       <${Verdict} test=${test} colourOf=${colourOf} actions=${actions} />
-      <${ApplicationCard} application=${stress.application} label=${t("Run again")} actions=${actions} />
-      <${TrafficCard} result=${stress} label=${t("Run again")} actions=${actions} document=${test.document} />
+      <${ApplicationCard} application=${stress.application} label=${t("Run again")} ...${{ facts, actions }} />
+      <${TrafficCard} result=${stress} label=${t("Run again")} ...${{ facts, actions }} document=${test.document} />
       ${
         hasTable &&
         html`

@@ -1,8 +1,7 @@
-// What the pages of a stress test and of a search for a fix keep track of: the experiment, and the
-// reader's requests.
+// What the pages of a stress test and of a search for a fix keep track of: the reader's requests,
+// and the facts that they type.
 
-import { useEffect, useState } from "../lib/html.js";
-import { isRunning } from "../lib/study_stream.js";
+import { useState } from "../lib/html.js";
 
 /**
  * {attempt(place, work), busy, refusal}: one request at a time.
@@ -27,16 +26,18 @@ export function useRequests() {
   return { attempt, busy, refusalAt: (place) => (refusal?.place === place ? refusal.text : "") };
 }
 
-/** [the latest state of the experiment, a function that replaces it]. */
-export function useFollowed(first, transport) {
-  const [test, setTest] = useState(first);
-  // An update that was sent before a cancellation may arrive after it.
-  const show = (next) => setTest((now) => (isRunning(next) && !isRunning(now) ? now : next));
-  useEffect(() => {
-    transport.follow(first, show).catch((error) => {
-      if (error.field === undefined) throw error;
-      setTest((now) => ({ ...now, state: "failed", error: error.message }));
-    });
-  }, []);
-  return [test, show];
+/**
+ * {typed, change(key, value), entered, isEdited} of the fields for the facts that `result` rests
+ * on. `isEdited`: they no longer say what was tested.
+ */
+export function useFacts({ inputs = [], application }) {
+  const [typed, setTyped] = useState({});
+  const entered = Object.fromEntries(
+    Object.entries(typed).filter(([, value]) => value || value === 0),
+  );
+  const isEdited = [...inputs, ...(application?.inputs ?? [])].some(
+    ({ key, value }) => key in entered && entered[key] !== value,
+  );
+  const change = (key, value) => setTyped((before) => ({ ...before, [key]: value }));
+  return { typed, change, entered, isEdited };
 }

@@ -2,7 +2,7 @@
 // test or the search again.
 
 import { listed, number } from "../lib/format.js";
-import { html, useState } from "../lib/html.js";
+import { html } from "../lib/html.js";
 import { NumberBox } from "../lib/number_box.js";
 import { t } from "../lib/text.js";
 import { keepUnits } from "./text.js";
@@ -15,15 +15,15 @@ export function trimCaveat({ caveat, missing_fact, application }) {
 
 /**
  * result: a StressResult or FixResult. label: of the button. document: the scenario.
- * actions.stateTraffic(numbers) is false if the reader cannot start anything.
+ * facts: see `useFacts`. actions.stateTraffic(numbers) is false if the reader cannot start anything.
  */
-export function TrafficCard({ result, label, actions, document }) {
+export function TrafficCard({ result, label, facts, actions, document }) {
   const { inputs = [], missing_fact } = result;
   if (inputs.length === 0) return null;
   // Example traffic begins with its rate. A log leaves only the workers open, which its import sets.
   const logged = inputs[0].key === "workers" ? inputs[0] : null;
   const examples = inputs.filter((input) => input !== logged);
-  return html`<section class="stress-card stress-traffic" aria-labelledby="stress-traffic">
+  return html`<section class="stress-card stress-traffic not-outdated" aria-labelledby="stress-traffic">
     <div>
       <h2 id="stress-traffic">${logged ? t("Not in the log") : t("Example traffic")}</h2>
       <${Advice} result=${result} examples=${examples} />
@@ -45,7 +45,7 @@ export function TrafficCard({ result, label, actions, document }) {
         ? html`<${TrafficForm}
             inputs=${examples}
             missing=${missing_fact?.key}
-            ...${{ label, actions }}
+            ...${{ label, facts, actions }}
           />`
         : html`<ul>${examples.map(({ text }) => html`<li>${keepUnits(text)}</li>`)}</ul>`)
     }
@@ -75,14 +75,13 @@ function Advice({ result: { subject, missing_fact, tests }, examples }) {
 }
 
 /** missing: the key of the input that the undecided tests depend on. */
-function TrafficForm({ inputs, missing, label, actions }) {
-  const [typed, setTyped] = useState({});
+function TrafficForm({ inputs, missing, label, facts, actions }) {
   const refusal = actions.refusalAt("traffic");
-  const entered = Object.entries(typed).filter(([, value]) => typeof value === "number");
+  const hasEntries = Object.keys(facts.entered).length > 0;
   const submit = (event) => {
     event.preventDefault();
     const fields = event.currentTarget.elements;
-    if (entered.length > 0) actions.stateTraffic(Object.fromEntries(entered));
+    if (hasEntries) actions.stateTraffic(facts.entered);
     else (fields[missing] ?? fields[0]).focus();
   };
   return html`<form onSubmit=${submit}>
@@ -90,13 +89,13 @@ function TrafficForm({ inputs, missing, label, actions }) {
       (input) => html`<${TrafficField}
         key=${input.key}
         input=${input}
-        typed=${typed[input.key]}
+        typed=${facts.typed[input.key]}
         isMissing=${input.key === missing}
-        change=${(value) => setTyped((before) => ({ ...before, [input.key]: value }))}
+        change=${(value) => facts.change(input.key, value)}
       />`,
     )}
     <button
-      class=${`button ${entered.length > 0 ? "primary" : ""}`}
+      class=${`button ${hasEntries ? "primary" : ""}`}
       aria-disabled=${actions.busy === "traffic"}
     >
       ${label}
