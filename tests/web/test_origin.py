@@ -31,3 +31,22 @@ def test_websocket_origin_check_matches_csrf_check(settings, origin, good):
     assert welcome({b"host": b"testserver", b"origin": origin.encode()}) is good
     form = RequestFactory().post("/", headers={"origin": origin})
     assert CsrfViewMiddleware(lambda _request: None)._origin_verified(form) is good
+
+
+@pytest.mark.parametrize(
+    ("setting", "forwarded", "scheme", "accepts_http"),
+    [
+        ("DISTVIZ_BEHIND_PROXY", b"https", "ws", False),
+        ("DISTVIZ_BEHIND_PROXY", b"http", "ws", True),
+        ("SECURE_SSL_REDIRECT", b"", "ws", False),
+        (None, b"", "wss", False),
+        (None, b"https", "ws", True),
+    ],
+)
+def test_a_site_with_tls_refuses_a_page_from_http(settings, setting, forwarded, scheme, accepts_http):
+    settings.ALLOWED_HOSTS = ["testserver"]
+    for name in ("DISTVIZ_BEHIND_PROXY", "SECURE_SSL_REDIRECT"):
+        setattr(settings, name, name == setting)
+    headers = {b"host": b"testserver", b"x-forwarded-proto": forwarded}
+    assert welcome(headers | {b"origin": b"https://testserver"}, scheme)
+    assert welcome(headers | {b"origin": b"http://testserver"}, scheme) is accepts_http

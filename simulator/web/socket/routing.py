@@ -23,13 +23,13 @@ class SameOrigin:
         self.applications = applications
 
     async def __call__(self, scope, receive, send):
-        if scope["path"] in self.applications and welcome(dict(scope["headers"])):
+        if scope["path"] in self.applications and welcome(dict(scope["headers"]), scope.get("scheme", "ws")):
             # The session is only read: its middleware need not look at every message that is sent.
             return await self.applications[scope["path"]]({**scope, "wire": send}, receive, send)
         return await WebsocketDenier()(scope, receive, send)
 
 
-def welcome(headers: dict[bytes, bytes]) -> bool:
+def welcome(headers: dict[bytes, bytes], scheme: str = "ws") -> bool:
     """Whether the Origin among `headers` is the Host asked for (one of ALLOWED_HOSTS), or trusted by the settings."""
     origin = headers.get(b"origin", b"").decode("latin1")
     host = headers.get(b"host", b"").decode("latin1").lower()
@@ -39,8 +39,16 @@ def welcome(headers: dict[bytes, bytes]) -> bool:
         parts = urlsplit(origin)
     except ValueError:
         return False
-    same = parts.scheme in ("http", "https") and parts.netloc.lower() == host
+    # Daphne does not report its own TLS, so https is never refused. A page from http may have been forged on the way.
+    schemes = ("https",) if _uses_tls(headers, scheme) else ("http", "https")
+    same = parts.scheme in schemes and parts.netloc.lower() == host
     return same or any(_covers(urlsplit(trusted), parts) for trusted in settings.CSRF_TRUSTED_ORIGINS)
+
+
+def _uses_tls(headers: dict[bytes, bytes], scheme: str) -> bool:
+    """Whether the site's pages are known to come over TLS: those of a deployment, or as the server or our own proxy reports."""
+    forwarded = headers.get(b"x-forwarded-proto", b"").partition(b",")[0].strip() if settings.DISTVIZ_BEHIND_PROXY else b""
+    return settings.SECURE_SSL_REDIRECT or scheme == "wss" or forwarded in (b"https", b"wss")
 
 
 def _covers(trusted, origin) -> bool:
