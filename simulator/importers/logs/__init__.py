@@ -12,7 +12,7 @@
 The file is read in one pass, with times as integer nanoseconds. A preview (preview.py) takes the same path as an import, so they agree.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import BinaryIO
 
 from simulator.engine.words import N_
@@ -23,7 +23,7 @@ from simulator.importers.logs.hashes import source_role
 from simulator.importers.decoding import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
 from simulator.importers.logs.not_traces import refuse_traces
-from simulator.importers.logs.pools import SplitLog, split_log, with_hash
+from simulator.importers.logs.pools import RoutedLog, SplitLog, route_log, with_hash
 from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
 from simulator.importers.logs.provenance import OF_LINES, formats, provenance
 from simulator.importers.logs.reading import Source, head_rows, read_source
@@ -34,8 +34,9 @@ from simulator.scenarios.option_paths import suggesting
 from simulator.scenarios.spelling import similar
 from simulator.parts.balancing.strategies import strategies
 
-__all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "SplitLog", "figures", "formats", "parse_mapping",
-           "preview", "preview_pools", "provenance", "read", "read_pools", "readable", "replay", "scenario", "source_role"]
+__all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "RoutedLog", "SplitLog", "figures", "formats",
+           "parse_mapping", "preview", "preview_pools", "provenance", "read", "read_pools", "readable", "replay", "route_pools", "scenario",
+           "source_role", "split_pools"]
 
 
 def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
@@ -67,7 +68,7 @@ def _recording(source: Source, filename: str, mapping: Mapping, limits: Limits, 
     servers, current = today(servers), _checked(current)
     if current is None or current.routing is None:
         return read_source(source, _name(filename), mapping, limits, servers, current)
-    return split_log(source, _name(filename), mapping, limits, [current], CurrentSetup(servers)).recordings[current.pool]
+    return route_log(source, _name(filename), mapping, limits, [current]).split([current], CurrentSetup(servers)).recordings[current.pool]
 
 
 def read_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], mapping: Mapping | dict | None = None,
@@ -80,6 +81,22 @@ def read_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], 
     source = Source(file if mapping else refuse_traces(file, limits), limits)
     agreed = configured_mapping(mapping, source.head, currents[0].log_formats)
     return _split(source, filename, agreed, limits, currents, CurrentSetup(servers, strategy=strategy))
+
+
+def route_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], mapping: Mapping | dict | None,
+                beat: Callable[[], None]) -> RoutedLog:
+    """The first half of `read_pools`: the pass over `file`. beat: is called often, and may raise to stop it."""
+    limits = Limits()
+    source = Source(file if mapping else refuse_traces(file, limits), limits)
+    agreed = configured_mapping(mapping, source.head, currents[0].log_formats)
+    return route_log(source, _name(filename), agreed, limits, currents, beat)
+
+
+def split_pools(log: RoutedLog, currents: Sequence[CurrentSetup], beat: Callable[[], None]) -> SplitLog:
+    """The second half of `read_pools`, which empties `log`. The workers of `currents` may differ from those of the first half."""
+    for current in currents:
+        _checked(current)
+    return log.split(currents, CurrentSetup(), beat)
 
 
 def preview_pools(file: BinaryIO, filename: str, currents: Sequence[CurrentSetup], mapping: Mapping | dict | None, limits: Limits,
@@ -97,7 +114,7 @@ def _split(source: Source, filename: str, mapping: Mapping, limits: Limits, curr
            stated: CurrentSetup) -> SplitLog:
     for current in (stated, *currents):
         _checked(current)
-    return split_log(source, _name(filename), mapping, limits, currents, stated)
+    return route_log(source, _name(filename), mapping, limits, currents).split(currents, stated)
 
 
 def replay(recording: Recording, servers: int | None = None) -> dict:

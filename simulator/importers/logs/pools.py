@@ -1,7 +1,7 @@
 """Splits a log that comes with a proxy configuration into one recording for each pool. The file is read once."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from copy import copy
 from dataclasses import dataclass, replace
 from functools import partial
@@ -47,19 +47,37 @@ class SplitLog:
     unevaluated: tuple[Rule, ...] = ()
 
 
-def split_log(
-    source: Source, name: str, mapping: Mapping, limits: Limits, currents: Sequence[CurrentSetup], stated: CurrentSetup
-) -> SplitLog:
-    """currents: the wanted pools of one configuration. Raises Mistake if none of them can be replayed.
+@dataclass(frozen=True)
+class RoutedLog:
+    """The rows of a log after the pass over the file, each with the trail that shows its pool."""
 
-    stated: the servers and strategy that the user gave. They describe one pool, which is taken to be the busiest.
-    """
+    name: str
+    rows: ParsedLog
+    trails: Trails
+    routing: Routing
+
+    def split(self, currents: Sequence[CurrentSetup], stated: CurrentSetup, beat: Callable[[], None] = lambda: None) -> SplitLog:
+        """Raises Mistake if none of the pools can be replayed. This empties the columns, so split a copy to keep them.
+
+        stated: the servers and strategy that the user gave. They describe one pool, which is taken to be the busiest.
+        """
+        pools = {current.pool: current for current in currents}
+        return _Splitter(self.rows, self.trails, self.routing, pools, beat).split(self.name, stated)
+
+    def copy(self) -> "RoutedLog":
+        """It shares the arrays, which a split only reads."""
+        return replace(self, rows=replace(self.rows, columns=copy(self.rows.columns)))
+
+
+def route_log(
+    source: Source, name: str, mapping: Mapping, limits: Limits, currents: Sequence[CurrentSetup], beat: Callable[[], None] = lambda: None
+) -> RoutedLog:
+    """currents: the wanted pools of one configuration. beat: is called often, and may raise to stop the reading."""
     routing = currents[0].routing
     assert routing is not None, "the setups come from a configuration"
-    trails = Trails(routing)
+    trails = Trails(routing, beat)
     hashes = {with_hash(mapping, current).hash for current in currents}
-    log = parse_log(source, mapping, limits, trails, sorted(filter(None, hashes)))
-    return _Splitter(log, trails, routing, {current.pool: current for current in currents}).split(name, stated)
+    return RoutedLog(name, parse_log(source, mapping, limits, trails, sorted(filter(None, hashes))), trails, routing)
 
 
 def with_hash(mapping: Mapping, current: CurrentSetup | None) -> Mapping:
@@ -69,7 +87,10 @@ def with_hash(mapping: Mapping, current: CurrentSetup | None) -> Mapping:
 
 
 class _Splitter:
-    def __init__(self, log: ParsedLog, trails: Trails, routing: Routing, currents: dict[str, CurrentSetup]) -> None:
+    def __init__(
+        self, log: ParsedLog, trails: Trails, routing: Routing, currents: dict[str, CurrentSetup], beat: Callable[[], None]
+    ) -> None:
+        self._beat = beat
         self._log, self._trails, self._routing, self._currents = log, trails, routing, currents
         self._placements = routing.place(list(trails.numbers), currents.keys())
         self._is_selected = len(currents) == 1 and not log.roles.selection.listed.isdisjoint((log.mapping.backend, log.mapping.server))
@@ -132,6 +153,7 @@ class _Splitter:
         return known[:1] + [pool for pool in known[1:] if requests[pool] >= MIN_REQUESTS]
 
     def _record(self, name: str, pool: str, columns: Columns) -> Recording:
+        self._beat()
         current, counts = self._currents[pool], self._destinations.pools[pool]
         columns["kind"], kinds = number_kinds(columns.pop("position"), columns.get("method"), partial(self._routing.find_settings, pool))
         log = replace(self._keep_own_streams(pool), columns=columns, mapping=with_hash(self._log.mapping, current))

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import lru_cache
 
 import numpy as np
@@ -20,23 +20,28 @@ _REQUEST = re.compile(r"""["']?(?:([A-Z]{3,10}) +)?(?:https?://(?:[^/@\s]*@)?([^
 
 
 class Trails:
-    """numbers: of each distinct Trail. upgrades, event_streams: the rows that were left out as such, by those numbers."""
+    """numbers: of each distinct Trail. upgrades, event_streams: the rows that were left out as such, by those numbers.
 
-    def __init__(self, routing: Routing) -> None:
+    beat: is called for each chunk and each request that has to be routed, and may raise to stop the reading.
+    """
+
+    def __init__(self, routing: Routing, beat: Callable[[], None]) -> None:
         self.numbers: dict[Trail, int] = {}
         self.upgrades: Counter[int] = Counter()
         self.event_streams: Counter[int] = Counter()
-        self._routing, self._names = routing, Numbering()
+        self._routing, self._beat, self._names = routing, beat, Numbering()
         self._choose = lru_cache(_CACHE_SIZE)(self._choose_uncached)
         self._number = lru_cache(_CACHE_SIZE)(self._number_uncached)
 
     def number(self, hosts: Sequence[str], requests: Sequence[str], servers: Sequence[str], backends: Sequence[str]) -> Column:
         """The numbers for the cells of one chunk, which are empty where the log has no such column."""
+        self._beat()
         choices = map(self._choose, hosts, (request[:_LONGEST] for request in requests))
         return np.fromiter(map(self._number, choices, servers, backends), np.int32, len(requests))
 
     def _choose_uncached(self, host: str, request: str) -> int:
         """A URL in the request line takes precedence over the Host header."""
+        self._beat()
         parts = _REQUEST.match(request)
         if parts is None:
             return self._routing.number_choice(read_authority(host), "", "")

@@ -1,9 +1,11 @@
 """The base of an edit. It fixes the traffic, the service times, the SLO, the durations of the faults and the servers that they hit."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import BinaryIO, NamedTuple
+
+from pydantic import JsonValue
 
 from simulator.engine.words import N_
 from simulator.importers import logs
@@ -39,11 +41,29 @@ from simulator.studies.study import Beat, Inputs, Limits
 _ONLY_WORKERS = N_("The log shows the rate and the service times. Only the workers can be stated with it.")
 
 
-class LogFile(NamedTuple):
+class LogOrigin(NamedTuple):
+    """The configuration that wrote a log, and the user's mapping of its columns."""
+
+    version: Version
+    mapping: dict[str, JsonValue] | None
+
+
+class LogFile:
     """An access log that the base wrote. The file must stay open, because an edit that hashes another key has it read again."""
 
-    name: str
-    file: BinaryIO
+    def __init__(self, name: str, file: BinaryIO) -> None:
+        self.name, self._file = name, file
+        self._is_at_start = True
+
+    def read(self, origin: LogOrigin, currents: Sequence[logs.CurrentSetup], beat: Beat) -> logs.SplitLog:
+        """The requests of each of these pools. Raises Mistake."""
+        return logs.split_pools(self._route(origin, currents, beat), currents, beat)
+
+    def _route(self, origin: LogOrigin, currents: Sequence[logs.CurrentSetup], beat: Beat) -> logs.RoutedLog:
+        if not self._is_at_start:  # a pipe can be read once, but cannot seek
+            self._file.seek(0)
+        self._is_at_start = False
+        return logs.route_pools(self._file, self.name, currents, origin.mapping, beat)
 
 
 class PlannedPool:
@@ -80,7 +100,8 @@ class PlannedPool:
 class Baseline:
     """The base, read once for any number of edits. Raises Mistake, with the field "log" if the log cannot support a verdict.
 
-    pools: the busiest first. refused: why a pool in use cannot be tested, by its name. beat: may raise to cancel a pilot.
+    pools: the busiest first. refused: why a pool in use cannot be tested, by its name.
+    beat: may raise to cancel a pilot or the reading of the log.
     """
 
     def __init__(self, version: Version, log: LogFile | None, request: EditRequest, beat: Beat = lambda: None) -> None:
@@ -89,7 +110,7 @@ class Baseline:
         self.setup = version.read(request.upstream)
         self._log, self._beat = log, beat
         self._rehashed: dict[str, Mapping[str, logs.Recording]] = {}
-        split = _read_log(log, self.setup, request) if log else None
+        split = self._read_log(log) if log else None
         imported = combined(Options(), None, split, self.setup)
         stated = request.traffic.model_dump(exclude_none=True, exclude={"workers"} if log else None)  # those went into reading the log
         self.document = state_traffic(imported.document, stated)
@@ -115,22 +136,20 @@ class Baseline:
 
     def _hash_keys(self, pool: str, name: str) -> Column | None:
         if self._log and name not in self._rehashed:
-            self._log.file.seek(0)
-            self._rehashed[name] = _read_log(self._log, self.setup, self.request, name).recordings
+            self._rehashed[name] = self._read_log(self._log, name).recordings
         return self._rehashed[name][pool].hashed
 
-
-def _read_log(log: LogFile, setup: ProxySetup, request: EditRequest, hash_name: str | None = None) -> logs.SplitLog:
-    """hash_name: in place of each pool's own."""
-    traffic = request.traffic
-    if traffic.rate_per_s or traffic.service_ms:
-        raise Mistake("traffic", _ONLY_WORKERS)
-    currents = [replace(pool.current(), workers=traffic.workers) for pool in setup.list_pools()]
-    currents = [replace(current, hash=hash_name or current.hash) for current in currents]
-    try:
-        return logs.read_pools(log.file, log.name, currents, request.mapping)
-    except Mistake as error:
-        raise Mistake("log", error.sentence, error.status) from None
+    def _read_log(self, log: LogFile, hash_name: str | None = None) -> logs.SplitLog:
+        """hash_name: in place of each pool's own."""
+        traffic = self.request.traffic
+        if traffic.rate_per_s or traffic.service_ms:
+            raise Mistake("traffic", _ONLY_WORKERS)
+        currents = [replace(pool.current(), workers=traffic.workers) for pool in self.setup.list_pools()]
+        currents = [replace(current, hash=hash_name or current.hash) for current in currents]
+        try:
+            return log.read(LogOrigin(self.version, self.request.mapping), currents, self._beat)
+        except Mistake as error:
+            raise Mistake("log", error.sentence, error.status) from None
 
 
 def _check_log(document: ScenarioDocument, inputs: Mapping[str, logs.Recording], product: str) -> None:

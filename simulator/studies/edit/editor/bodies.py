@@ -2,7 +2,6 @@
 
 from base64 import b64decode
 from collections.abc import Mapping
-from io import BytesIO
 from typing import Annotated
 
 from pydantic import Field, JsonValue
@@ -15,7 +14,7 @@ from simulator.scenarios.checked import checked
 from simulator.scenarios.content import Part
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.slo_text import parse_slo
-from simulator.studies.edit.baseline import LogFile
+from simulator.studies.edit.editor.kept_log import KeptLog
 from simulator.studies.edit.request import EditRequest, read_request
 
 MB = 1 << 20
@@ -31,10 +30,10 @@ class Files(Part):
 
 
 class Log(Part):
-    """content: Base64."""
+    """content: Base64. It can be left out if the previous `open` had this log."""
 
     name: Path
-    content: str
+    content: str | None = None
 
 
 class Opening(Part):
@@ -52,18 +51,20 @@ def read_version(body: Mapping[str, object]) -> Version:
     return Version(files)
 
 
-def read_log(body: Mapping[str, object], most_bytes: int) -> LogFile | None:
-    """Raises Mistake with the field "log"."""
+def read_log(body: Mapping[str, object], most_bytes: int, kept: KeptLog | None) -> KeptLog | None:
+    """Returns `kept`, the log of the previous `open`, if this is the same. Raises Mistake with the field "log"."""
     try:
         log = checked(Opening, _select(body, "log")).log
-        content = b64decode(log.content, validate=True) if log else b""
     except Mistake as error:
         raise Mistake("log", error.sentence) from None
-    except ValueError:
-        raise Mistake("log", N_("The content of the log must be Base64.")) from None
-    if len(content) > most_bytes:
-        raise Mistake("log", Phrase(LOG_TOO_LARGE, most=most_bytes // MB), status=413)
-    return LogFile(log.name, BytesIO(content)) if log else None
+    if log is None:
+        return None
+    if kept and log.content is None:
+        return kept
+    content = _decode_log(log.content or "", most_bytes)
+    if kept and (kept.name, kept.content) == (log.name, content):
+        return kept
+    return KeptLog(log.name, content)
 
 
 def read_conditions(body: Mapping[str, object]) -> EditRequest:
@@ -72,6 +73,16 @@ def read_conditions(body: Mapping[str, object]) -> EditRequest:
     if isinstance(text := conditions.get("objective"), str):
         conditions["objective"] = parse_slo(text) if text.strip() else None
     return read_request(conditions)
+
+
+def _decode_log(text: str, most_bytes: int) -> bytes:
+    try:
+        content = b64decode(text, validate=True)
+    except ValueError:
+        raise Mistake("log", N_("The content of the log must be Base64.")) from None
+    if len(content) > most_bytes:
+        raise Mistake("log", Phrase(LOG_TOO_LARGE, most=most_bytes // MB), status=413)
+    return content
 
 
 def _select(body: Mapping[str, object], name: str) -> dict[str, object]:

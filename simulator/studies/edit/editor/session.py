@@ -1,4 +1,4 @@
-"""What one open editor has in memory: its base, the latest edit, and the cells that have been computed. Nothing is stored."""
+"""What one open editor has in memory: its log, its base, the latest edit, and the cells that have been computed. Nothing is stored."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from pkgutil import resolve_name
@@ -9,6 +9,7 @@ from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.baseline import Baseline
 from simulator.studies.edit.cells import Cell, Outcome, compute_cell
 from simulator.studies.edit.comparison import Comparison
+from simulator.studies.edit.editor.kept_log import KeptLog
 from simulator.studies.edit.variants import Variant
 from simulator.studies.fix.tasks import Task
 from simulator.studies.study import Beat, TaskResult
@@ -50,6 +51,7 @@ class Session:
     def __init__(self, beat: Beat = lambda: None, allowance: Allowance | None = None) -> None:
         self.beat = beat
         self.allowance = allowance or Allowance()
+        self.log: KeptLog | None = None
         self.baseline: Baseline | None = None
         self.base: Variant | None = None
         self.comparison: Comparison | None = None
