@@ -14,7 +14,7 @@ from simulator.runs import access
 from simulator.runs.editors import editor
 from simulator.runs.jobs.pool import ProcessPool
 from simulator.runs.jobs.process import JobProcess
-from simulator.web.socket import active_accounts, consumer
+from simulator.web.socket import active_accounts, consumer, uploads
 from simulator.web.socket import editor as socket
 from tests.studies.edit.comparing import QUICK, SHOP, compare
 from tests.web.browser import PATIENCE_S, Browser, opened
@@ -27,11 +27,11 @@ HASTY = SHOP.replace("read_timeout 10s", "read_timeout 50ms")
 
 
 class Page(Browser):
-    async def send(self, number, kind, text=SHOP, **more):
+    async def send(self, number, kind, text=SHOP, is_repeat=False, **more):
         body = json.dumps({"files": {"main.conf": text}, **more}).encode()
         for start in range(0, len(body), socket.PART_BYTES):
             await self.wire.send_to(bytes_data=body[start : start + socket.PART_BYTES])
-        await self.say(do="ask", id=number, kind=kind)
+        await self.say(do="ask", id=number, kind=kind, is_repeat=is_repeat)
 
     async def hear_end(self, number):
         """The last message of a request, or the end of the process."""
@@ -163,6 +163,26 @@ def test_a_client_at_its_limit_takes_the_process_of_its_idle_page_but_not_of_a_w
     assert len(processes) == 1
 
 
+def test_a_table_takes_the_process_of_a_search_but_a_search_does_not(visitor, processes, monkeypatch):
+    async def talk(first):
+        await first.open(HASTY, {"seeds": 20})
+        await first.send(2, "edit", HASTY)
+        await first.hear_end(2)
+        await first.send(3, "fix")
+        assert "progress" in (await first.hear())["reply"]
+        async with visit(visitor) as second:
+            with monkeypatch.context() as patch:
+                patch.setattr(editor, "WAIT_S", 0.3)
+                await second.send(1, "open", is_repeat=True)
+                await second.send(2, "note")
+                assert (await second.hear())["error"]["status"] == 503
+            assert await second.open() == {"id": 1, "done": True}
+            assert await first.hear_end(3) == {"is": "ended", "error": None}
+
+    converse(visitor, talk)
+    assert len(processes) == 1
+
+
 def test_the_time_limit_and_a_kill_end_the_conversation_but_not_the_socket(visitor, processes, spare, settings):
     stop_all(spare)  # a warm process might finish within the limit
 
@@ -174,7 +194,7 @@ def test_the_time_limit_and_a_kill_end_the_conversation_but_not_the_socket(visit
         os.kill(processes[-1].pid, signal.SIGKILL)
         return late, await page.open()
 
-    assert [(heard["is"], heard["error"]["status"]) for heard in converse(visitor, talk)] == [("ended", 413), ("ended", 500)]
+    assert [(heard["is"], heard["error"]["status"]) for heard in converse(visitor, talk)] == [("ended", 413), ("crashed", 500)]
 
 
 def test_a_refused_open_drops_the_former_base(visitor, processes, settings):
@@ -215,7 +235,7 @@ def test_the_server_keeps_no_text(visitor, processes, spare, monkeypatch, tmp_pa
 
 def test_a_log_above_the_budget_is_refused_before_it_reaches_a_process(visitor, processes, monkeypatch):
     monkeypatch.setitem(access.BUDGETS, "visitor", replace(access.BUDGETS["visitor"], upload_bytes=access.MB))
-    monkeypatch.setattr(socket, "FILES_BYTES", 1000)
+    monkeypatch.setattr(uploads, "FILES_BYTES", 1000)
     error = converse(visitor, lambda page: page.open(log={"name": "a.log", "content": "AAAA" * 400_000}))["error"]
     assert (error["field"], error["status"], processes) == ("log", 413, [])
 

@@ -50,7 +50,7 @@ class Conversation:
             self._fetch()
 
     def _fetch(self) -> None:
-        orders = cast(list[Order] | None, child.wait_for_input())
+        orders = cast(list[Order] | None, child.wait_for_input(self._scheduler.list_unfinished()))
         self._fetched_at = time.monotonic()
         if orders is None:
             raise Dismissed
@@ -62,7 +62,7 @@ class Conversation:
 
     def _ask(self, order: Ask) -> None:
         try:
-            self._scheduler.ask(order.id, order.kind, _parse_body(order.body))
+            self._scheduler.ask(order.id, order.kind, _parse_body(b"".join(order.parts)))
         except Mistake as error:
             self._outbox.append({"id": order.id, "error": describe_error(error)})
 

@@ -4,11 +4,15 @@ from typing import NamedTuple
 
 
 class Ask(NamedTuple):
-    """A request. body: JSON, which the web server does not parse."""
+    """A request. parts: of its body, which is JSON that the web server neither joins nor parses.
+
+    is_urgent: someone waits for it, so its process is not given to another page.
+    """
 
     id: int
     kind: str
-    body: bytes
+    parts: tuple[bytes, ...]
+    is_urgent: bool
 
 
 class Cancel(NamedTuple):

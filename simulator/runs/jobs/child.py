@@ -68,10 +68,10 @@ def request(message: object) -> object:
     return _parent[0].recv()
 
 
-def wait_for_input() -> object:
-    """The parent's reply to an empty request. The wait does not count against the time limit."""
+def wait_for_input(message: object) -> object:
+    """The parent's reply to `message`. The wait does not count against the time limit."""
     left_s, _interval = signal.setitimer(signal.ITIMER_REAL, 0)
-    reply = request(None)
+    reply = request(message)
     _alarm(left_s)
     return reply
 

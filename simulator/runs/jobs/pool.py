@@ -23,10 +23,14 @@ class Busy(Exception):
 
 @dataclass(eq=False, slots=True)
 class Claim:
-    """A job that holds a process or waits for one. A download holds its process for as long as the client reads."""
+    """A job that holds a process or waits for one. A download holds its process for as long as the client reads.
+
+    can_wait: it gets a process only if no other claim could take it. That may change while it waits.
+    """
 
     client: str
     download: bool
+    can_wait: bool = False
 
 
 class ProcessPool:
@@ -88,7 +92,7 @@ class ProcessPool:
         free = self._count - len(self._holding)
         waiting = [claim for claim in self._waiting if self._held_by(claim) < self._per_client]
         allowed = [claim for claim in waiting if free > 1 or (free == 1 and self._may_take_last(claim))]
-        return min(allowed, key=self._held_by, default=None)
+        return min(allowed, key=lambda claim: (claim.can_wait, self._held_by(claim)), default=None)
 
     def _may_take_last(self, claim: Claim) -> bool:
         """False if the whole pool would then belong to one client, or to downloads."""

@@ -1,10 +1,11 @@
 """The socket /ws/editor/, which connects the page "Test a config" to a job process (runs/editors).
 
-Client to server: {"do": "ask", "id", "kind"}, whose body is the JSON in the binary frames before it; {"do": "cancel", "id"};
-{"do": "warm"}, which starts the process ahead of the first request; {"do": "ping"}.
+Client to server: {"do": "ask", "id", "kind", "is_repeat"}, whose body is the JSON in the binary frames before it;
+{"do": "cancel", "id"}; {"do": "warm"}, which starts the process ahead of the first request; {"do": "ping"}.
 
 Server to client: the messages of studies/edit/editor/scheduler.py; {"is": "pong"}; {"is": "ended", "error": object | null} when the
-process is gone, with the base and all unfinished requests. The next request gets a new one.
+process is gone, with the base and all unfinished requests. The next request gets a new one. {"is": "crashed", "error"} says the
+same of a process that was killed; the page shows that error only if its requests crash the next one too.
 """
 
 import asyncio
@@ -17,36 +18,32 @@ from typing import Literal, cast
 
 from asgiref.typing import ASGIReceiveCallable, ASGISendCallable, ASGISendEvent, WebSocketScope
 from django.utils import translation
-from django.utils.translation import gettext_noop as N_
 from pydantic import BaseModel, Field, ValidationError
 
-from simulator.runs import Mistake, Phrase
-from simulator.runs.access import MB, SIGN_IN_FIRST
-from simulator.runs.editors.editor import Editor
+from simulator.runs import Mistake
+from simulator.runs.access import SIGN_IN_FIRST
+from simulator.runs.editors.editor import Crash, Editor
 from simulator.runs.editors.orders import Ask, Cancel
+from simulator.studies.edit.editor.kinds import SEARCHES
 from simulator.web.socket.consumer import FLOOD, SIGNED_OUT
 from simulator.web.socket.language import spoken
 from simulator.web.socket.shared_state import live
 from simulator.web.socket.subscription import Bucket
+from simulator.web.socket.uploads import PART_BYTES, Uploads
 from simulator.web.throttling import Sender, browser_of, network, scope_address
 from simulator.web.who import who_of_socket
-
-PART_BYTES = 512 * 1024
-"""The page splits a body into frames of this size, because Daphne accepts at most 1 MiB."""
-
-FILES_BYTES = 16 * MB
-"""The allowance for a body without its log: the largest configuration, with room for JSON's escapes."""
 
 MALFORMED = 4400
 """Close code: a text frame is no message of this socket."""
 
 
 class Message(BaseModel, strict=True, extra="forbid"):
-    """A text frame from the page."""
+    """A text frame from the page. is_repeat: the page has had the replies, and only restores what its other requests need."""
 
     do: Literal["ask", "cancel", "warm", "ping"]
     id: int = Field(0, ge=0, lt=2**53)
     kind: str = Field("", max_length=40)
+    is_repeat: bool = False
 
 
 async def editor_socket(scope: WebSocketScope, receive: ASGIReceiveCallable, send: ASGISendCallable) -> None:
@@ -59,7 +56,7 @@ async def editor_socket(scope: WebSocketScope, receive: ASGIReceiveCallable, sen
         while (event := await receive())["type"] == "websocket.receive":
             page.hear(event.get("text"), event.get("bytes") or b"")
     finally:
-        page.dismiss()
+        page.end()
         for task in tasks:
             task.cancel()
 
@@ -75,9 +72,8 @@ class EditorSocket:
         self._outbox: asyncio.Queue[ASGISendEvent] = asyncio.Queue()
         self._editor: Editor | None = None
         self._is_closed = False
-        self._parts: list[bytes] = []
-        self._size = 0
-        self._most_bytes = FILES_BYTES + self._who.budget.upload_bytes * 4 // 3  # a log comes in Base64
+        self._client = f"user {self._who.user.pk}" if self._who.signed_in else network(self._sender.address)
+        self._uploads = Uploads(self._client, self._who.budget, lambda: self._editor.queued_bytes if self._editor else 0)
 
     def hear(self, text: str | None, part: bytes) -> None:
         """One frame. The full parts of a body do not count against the rate, so that a large log arrives."""
@@ -86,7 +82,7 @@ class EditorSocket:
         if len(part) < PART_BYTES and not self._bucket.take(time.monotonic()):
             return self._close(FLOOD)
         if text is None:
-            return self._add_part(part)
+            return self._uploads.add(part) if self._who.may_create else None
         try:
             message = Message.model_validate_json(text)
         except ValidationError:
@@ -105,9 +101,12 @@ class EditorSocket:
             await live().accounts.deactivation(self._who.user.pk)
             self._close(SIGNED_OUT)
 
-    def dismiss(self) -> None:
-        """Give up the process, and ignore whatever else comes."""
+    def end(self) -> None:
+        """Give up the process and the uploads, and ignore whatever else comes."""
+        if self._is_closed:
+            return
         self._is_closed = True
+        self._uploads.close()
         if self._editor:
             self._editor.dismiss()
 
@@ -121,45 +120,32 @@ class EditorSocket:
         elif message.do == "warm" and self._who.may_create and not self._editor:
             self._create_editor().start()
 
-    def _add_part(self, part: bytes) -> None:
-        self._size += len(part)
-        if self._who.may_create and self._size <= self._most_bytes:
-            self._parts.append(part)
-        else:
-            self._parts.clear()
-
     def _ask(self, message: Message) -> None:
-        parts, size = self._parts, self._size
-        self._parts, self._size = [], 0
         try:
-            self._admit(message.kind, size)
+            parts = self._uploads.take()
+            self._admit(message.kind)
         except Mistake as error:
             if message.kind == "open" and self._editor:  # later edits must not be compared with the former base
                 self._editor.dismiss()
             return self._say(json.dumps({"id": message.id, "error": self._describe(error)}))
-        order = Ask(message.id, message.kind, b"".join(parts))
+        is_urgent = not message.is_repeat and message.kind not in SEARCHES
+        order = Ask(message.id, message.kind, parts, is_urgent)
         if self._editor is None:
             editor = self._create_editor()
             editor.submit(order)
             editor.start()
-        elif self._editor.queued_bytes > self._most_bytes:
-            self._close(FLOOD)
         else:
             self._editor.submit(order)
 
-    def _admit(self, kind: str, size: int) -> None:
+    def _admit(self, kind: str) -> None:
         if not self._who.may_create:
             raise Mistake("", SIGN_IN_FIRST, status=403)
         if kind == "open":
             self._sender.throttle("heavy")
-        if size > self._most_bytes:
-            sentence = N_("The log must be at most {most:,} MB. Compress it, or use a part of it.")
-            raise Mistake("log", Phrase(sentence, most=self._who.budget.upload_bytes // MB), status=413)
 
     def _create_editor(self) -> Editor:
-        client = f"user {self._who.user.pk}" if self._who.signed_in else network(self._sender.address)
         deliver, on_end = partial(self._call_soon, self._say), partial(self._call_soon, self._report_end)
-        self._editor = Editor(client, self._who.budget, self._language, deliver, on_end)
+        self._editor = Editor(self._client, self._who.budget, self._language, deliver, on_end)
         return self._editor
 
     def _call_soon(self, function: Callable[..., None], argument: object) -> None:
@@ -169,7 +155,8 @@ class EditorSocket:
 
     def _report_end(self, error: Mistake | None) -> None:
         self._editor = None
-        self._say(json.dumps({"is": "ended", "error": error and self._describe(error)}))
+        event = "crashed" if isinstance(error, Crash) else "ended"
+        self._say(json.dumps({"is": event, "error": error and self._describe(error)}))
 
     def _describe(self, error: Mistake) -> dict[str, object]:
         with translation.override(self._language):
@@ -181,4 +168,4 @@ class EditorSocket:
 
     def _close(self, code: int) -> None:
         self._outbox.put_nowait({"type": "websocket.close", "code": code, "reason": None})
-        self.dismiss()
+        self.end()

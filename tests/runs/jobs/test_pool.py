@@ -42,6 +42,13 @@ def test_client_with_fewest_slots_goes_first():
     assert places._next().client == "c"
 
 
+def test_a_claim_that_can_wait_goes_last_even_if_its_client_holds_fewer_slots():
+    places = ProcessPool(4, Process)
+    places._holding = [Claim("a", False)]
+    places._waiting = [Claim("b", False, can_wait=True), Claim("a", False)]
+    assert places._next().client == "a"
+
+
 def test_disconnected_client_leaves_queue():
     def gone():
         raise ConnectionError

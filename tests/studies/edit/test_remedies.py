@@ -1,6 +1,7 @@
 """Notes, "Find a fix" and the patch of the editor. What they offer is judged again, by a comparison that starts from the user's text."""
 
 import subprocess
+from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -8,8 +9,10 @@ import pytest
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.editor import fixing, notes, verifying
 from simulator.studies.edit.editor.patches import write_patch
+from simulator.studies.edit.editor.searching import NEXT_STEP
 from simulator.studies.edit.editor.session import Session
 from simulator.studies.edit.variants import Variant
+from simulator.studies.fix.study import FixStudy
 from simulator.studies.stress.suite import NO_FAULT
 from tests.importers.proxies.local_proxies import Ports, check_syntax, point_at_loopback
 from tests.studies.edit.comparing import QUICK, SHOP, compare, find_cell, make_version
@@ -145,13 +148,12 @@ def test_a_cell_that_passes_has_no_note():
     assert ask(open_editor({"shop.conf": SHOP}), "note", pool="pool-1", test=NO_FAULT) is None
 
 
-def test_notes_follow_the_results_and_are_pending_until_they_are_searched(monkeypatch):
-    monkeypatch.setattr(notes, "MAX_SEARCHED", 1)
+def test_notes_follow_the_results_and_nothing_is_searched_unasked():
     session = open_editor({"shop.conf": SHOP})
-    *_, done, marks, first, last = filter(None, session.answer("edit", {"files": {"shop.conf": SHOP.replace("10s", "100ms")}}))
+    *_, done, marks, last = filter(None, session.answer("edit", {"files": {"shop.conf": SHOP.replace("10s", "100ms")}}))
     assert done["result"]["stage"] == "done" and "marks" in marks
-    assert [note["is_pending"] for note in first["notes"]] == [True] * 8
-    assert [note["is_pending"] for note in last["notes"]] == [False] + [True] * 7
+    assert [note["is_pending"] for note in last["notes"]] == [True] * 8
+    assert not session.searches
 
 
 @pytest.mark.proof
@@ -159,7 +161,6 @@ def test_a_new_comment_repeats_no_run_and_moves_the_note(monkeypatch):
     files, test = CASES["nginx"]
     session = open_editor(files, session=get_shared_session())
     before = ask(session, "note", pool="pool-1", test=test)
-    monkeypatch.setattr(notes, "MAX_SEARCHED", 0)
     monkeypatch.setattr(session, "beat", pytest.fail)
     list(session.answer("edit", {"files": {"shop.conf": "# mine\n" + NGINX}}))
     assert ask(session, "note", pool="pool-1", test=test)["line"] == before["line"] + 1
@@ -222,6 +223,20 @@ def test_a_pool_that_cannot_be_patched_is_not_reported_as_fixed(searched_pools, 
     fix = ask(session, "fix")
     assert fix["files"]["shop.cfg"].endswith(BACKEND.format(name="api", port=81).replace("roundrobin", "random"))
     assert "one of 2" in fix["headline"] and fix["detail"].startswith("api: ") and "api: The cause." in fix["detail"]
+
+
+@pytest.mark.proof
+def test_pools_without_a_harmless_fix_get_their_trade_off_and_a_next_step(searched_pools, monkeypatch):
+    def find_only_trade_off(study, results):
+        result = conclude(study, results)
+        titles.extend(str(change.title) for change in result.fixes[0].changes)
+        return replace(result, fixes=(), alternative=result.fixes[0])
+
+    conclude, titles = FixStudy.conclude, []
+    monkeypatch.setattr(FixStudy, "conclude", find_only_trade_off)
+    fix = ask(searched_pools[0], "fix")
+    assert (fix["files"], fix["detail"].count(NEXT_STEP)) == (None, 1)
+    assert titles and all(title.lower() in fix["detail"].lower() for title in titles)
 
 
 @pytest.mark.parametrize("command", [["git", "apply"], ["patch", "-p1", "--binary", "--batch", "-i"]])

@@ -81,6 +81,18 @@ def test_a_request_cancels_those_that_it_makes_stale(counting, kind, finishing):
     assert {message["id"] for message in messages} == {message["id"] for message in messages if "done" in message} == finishing
 
 
+def test_a_patch_outlasts_an_open(counting):
+    counting.ask(0, "patch", {})
+    counting.ask(1, "open", {})
+    assert [message["id"] for message in drain(counting) if "done" in message] == [1, 0]
+
+
+def test_searches_wait_for_the_edit_that_they_refer_to(counting):
+    for number, kind in enumerate(["edit", "note", "fix"]):
+        counting.ask(number, kind, {})
+    assert [message["id"] for message in drain(counting)][:3] == [0, 0, 0]
+
+
 def test_requests_take_turns_once_the_base_is_open(counting):
     for number, kind in enumerate(["open", "edit", "play"]):
         counting.ask(number, kind, {})
@@ -180,7 +192,7 @@ def test_the_slo_may_be_text():
     ],
 )
 def test_a_wrong_or_excessive_body_is_refused(body, field, status):
-    [message] = ask(Scheduler(allowance=Allowance(1 << 20, runs=500, requests=5_000_000)), "open", files(SHOP) | body)
+    *_log_is_kept, message = ask(Scheduler(allowance=Allowance(1 << 20, runs=500, requests=5_000_000)), "open", files(SHOP) | body)
     assert (message["error"]["field"], message["error"]["status"]) == (field, status)
 
 
@@ -209,6 +221,7 @@ def test_a_step_of_the_notes_checks_at_most_one_remedy(monkeypatch):
     monkeypatch.setattr(offers, "_is_offered", lambda *_arguments: checked.append(1))
     open_shop(scheduler, HASTY)
     scheduler.ask(2, "edit", files(HASTY))
+    scheduler.ask(3, "note", {"pool": "pool-1", "test": "crash"})
     counts = [0]
     while len(checked) < 5:
         scheduler.step()

@@ -26,9 +26,15 @@ _WARM_UP = {
 
 
 def open_base(session: Session, body: Body) -> Replies:
-    """body: {"files": {path: text}, "log": {"name", "content": base64} or null, "conditions": an EditRequest}."""
+    """body: {"files": {path: text}, "log": {"name", "content": base64} or null, "conditions": an EditRequest}.
+
+    The reply {"has_log"} says that the next `open` may leave out the log's content, even if this one fails or is cancelled.
+    """
     session.baseline = session.base = session.comparison = None
-    baseline = Baseline(read_version(body), read_log(body, session.allowance.log_bytes), read_conditions(body), session.beat)
+    session.log = read_log(body, session.allowance.log_bytes, session.log)
+    if session.log:
+        yield {"has_log": True}
+    baseline = Baseline(read_version(body), session.log, read_conditions(body), session.beat)
     check_cost(baseline, session.allowance)
     for pool in baseline.pools:
         yield None
@@ -46,9 +52,9 @@ def compare_edit(session: Session, body: Body) -> Replies:
     yield from _report_stages(session, comparison)
     yield _report(comparison)
     yield describe_marks(comparison.edited)
-    from simulator.studies.edit.editor.notes import report_notes  # the first table need not wait for the search's modules
+    from simulator.studies.edit.editor.notes import list_notes  # the first table need not wait for the search's modules
 
-    yield from report_notes(session, comparison)
+    yield list_notes(session, comparison)
 
 
 def warm_up(session: Session, _body: Body) -> Replies:

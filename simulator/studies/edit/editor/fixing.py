@@ -6,10 +6,10 @@ from typing import NamedTuple
 from simulator.engine.words import N_
 from simulator.reports.language import gettext
 from simulator.reports.model import as_json
-from simulator.reports.sentences import by_lanes, counted, joined, shortened
+from simulator.reports.sentences import by_lanes, counted, enumerated, joined, shortened
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.edit.baseline import Baseline
-from simulator.studies.edit.editor.searching import PoolSearch, Work, state_assumptions
+from simulator.studies.edit.editor.searching import NEXT_STEP, PoolSearch, Work, state_assumptions
 from simulator.studies.edit.editor.session import Body, Replies, Session
 from simulator.studies.edit.editor.verifying import is_harmless, list_changed_files, write_options
 from simulator.studies.edit.variants import Variant
@@ -26,7 +26,7 @@ _BY_HAND = N_("Servers are not added to the text, because their addresses are no
 _UNDECIDED = N_(
     "The table shows an undecided test with the guessed traffic; with other guesses its verdict changes. Add a log, or state the traffic."
 )
-_MORE_OPTIONS = N_("“Compare strategies” leads to a search with more options, such as further servers or a newer version.")
+_TRADE_OFF = N_("A trade-off helps, but does harm elsewhere: {changes}.")
 _CHANGED = (N_("The fix changes one of {all} pools."), N_("The fix changes {count} of {all} pools."))
 _NONE_CHANGED = N_("None of the {all} pools was changed.")
 _NEW_POOL = N_("The new pool {pool} is not tested, because the base has no requests for it.")
@@ -76,7 +76,7 @@ def _apply(
     by_hand = [Phrase(_BY_HAND)] if SERVERS in fixes else []
     undecided = [Phrase(_UNDECIDED)] if result.missing_fact else []
     if SETTINGS not in fixes:  # the search's own caveat names options that the editor does not have
-        return earlier, _Report(name, False, result.headline, [*by_hand, *undecided, "" if result.passed else Phrase(_MORE_OPTIONS)])
+        return earlier, _Report(name, False, result.headline, [*by_hand, *undecided, *_list_next_steps(result)])
     try:
         version, notes = write_options(earlier, pool, fixes[SETTINGS].config)
         patched = Variant(baseline, version)
@@ -87,6 +87,16 @@ def _apply(
     if not (yield from is_harmless(session, current, patched)):
         return earlier, _Report(name, False, Phrase(_NOT_WRITTEN), [Phrase(_HARMFUL)])
     return patched, _Report(name, True, result.headline, [*by_hand, *undecided, *_list_caveats(fixes[SETTINGS]), *notes])
+
+
+def _list_next_steps(result: FixResult) -> list[str]:
+    """For a pool in which no harmless setting helps."""
+    if result.passed:
+        return []
+    if result.alternative is None:
+        return [Phrase(NEXT_STEP)]
+    changes = enumerated([change.title for change in result.alternative.changes])
+    return [Phrase(_TRADE_OFF, changes=changes), Phrase(NEXT_STEP)]
 
 
 def _list_caveats(fix: Fix) -> list[str]:
@@ -101,9 +111,5 @@ def _summarise(reports: Sequence[_Report]) -> tuple[str, str]:
     headline = counted(count, _CHANGED, all=len(reports)) if count else Phrase(_NONE_CHANGED, all=len(reports))
     ordered = sorted(reports, key=lambda report: (report.headline != _NOT_WRITTEN, not report.is_changed))
     verdicts = [Phrase(N_("{lanes}: {warning}"), lanes=report.name, warning=report.headline) for report in ordered]
-    lanes = [
-        (report.name, [text for text in report.caveats if text])
-        for report in ordered
-        if report.is_changed or report.headline == _NOT_WRITTEN
-    ]
-    return headline, joined(*shortened(verdicts, MAX_NAMED, _OTHERS), *by_lanes([*lanes, *[("", [])] * (len(lanes) < len(reports))]))
+    lanes = [(report.name, [text for text in report.caveats if text]) for report in ordered]
+    return headline, joined(*shortened(verdicts, MAX_NAMED, _OTHERS), *by_lanes(lanes))

@@ -18,7 +18,7 @@ from simulator.reports.sentences import joined, sentence
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.edit.cells import Outcome
 from simulator.studies.edit.comparison import Comparison, Pair
-from simulator.studies.edit.editor.searching import PoolSearch, Work, state_assumptions
+from simulator.studies.edit.editor.searching import NEXT_STEP, PoolSearch, Work, state_assumptions
 from simulator.studies.edit.editor.session import Body, Replies, Session
 from simulator.studies.edit.editor.verifying import is_harmless, list_changed_files, measure_gain, write_options
 from simulator.studies.edit.model import EditCell, EditResult
@@ -31,8 +31,6 @@ from simulator.studies.fix.tasks import Candidate
 from simulator.studies.stress.balancer.pods.suite import counts_drops
 from simulator.studies.stress.suite import NO_FAULT
 
-MAX_SEARCHED = 8
-"""For so many cells a remedy is searched unasked. The notes of the others stay pending until the page asks for them."""
 MAX_ALIKE = 2
 """Of more new lines in a row with the same first word, such as those of all servers, only the first is shown."""
 
@@ -77,15 +75,11 @@ class _Proposal(NamedTuple):
     reverted: str = ""
 
 
-def report_notes(session: Session, comparison: Comparison) -> Replies:
-    """Replies with {"notes"}, each time with those of all failing cells. comparison: a finished one."""
+def list_notes(session: Session, comparison: Comparison) -> Body:
+    """The reply {"notes"}, with those of all failing cells. They are pending until the page asks for one. comparison: a finished one."""
     writer = _Writer(session, comparison)
-    failing = writer.list_failing()
-    notes = [replace(writer.explain(pair), is_pending=True) for pair in failing]
-    yield {"notes": as_json(notes, gettext)}
-    for index, pair in enumerate(failing[:MAX_SEARCHED]):
-        notes[index] = yield from writer.write(pair)
-        yield {"notes": as_json(notes, gettext)}
+    notes = [replace(writer.explain(pair), is_pending=True) for pair in writer.list_failing()]
+    return {"notes": as_json(notes, gettext)}
 
 
 def report_note(session: Session, body: Body) -> Replies:
@@ -134,7 +128,7 @@ class _Writer:
         yield from search.prepare()
         if (yield from search.is_undecided(pair.test["key"])):
             return self.explain(pair, Phrase(_UNDECIDED))
-        return (yield from self._search(pair, search)) or self.explain(pair, Phrase(_NO_REMEDY))
+        return (yield from self._search(pair, search)) or self.explain(pair, joined(Phrase(_NO_REMEDY), Phrase(NEXT_STEP)))
 
     def explain(self, pair: Pair, reason: str = "") -> Note:
         """At the responsible line, or else at the field that the cause names, or at the start of the pool."""

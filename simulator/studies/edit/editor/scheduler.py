@@ -19,6 +19,7 @@ from simulator.engine.words import N_
 from simulator.reports.language import gettext
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.editor.bodies import read_version
+from simulator.studies.edit.editor.kinds import SEARCHES, supersedes
 from simulator.studies.edit.editor.marks import locate_error
 from simulator.studies.edit.editor.session import Allowance, Body, Session
 
@@ -65,9 +66,13 @@ class Scheduler:
         """Whether a request is unfinished."""
         return bool(self._queue)
 
+    def list_unfinished(self) -> list[int]:
+        """The ids of the requests."""
+        return [request.id for request in self._queue]
+
     def ask(self, request_id: int, kind: str, body: Body) -> None:
         """Add a request, and cancel those that it makes stale."""
-        self._queue = deque(request for request in self._queue if not _supersedes(kind, request.kind))
+        self._queue = deque(request for request in self._queue if not supersedes(kind, request.kind))
         self._queue.append(Request(request_id, kind, self._answer(request_id, kind, body)))
 
     def cancel(self, request_id: int) -> None:
@@ -75,7 +80,10 @@ class Scheduler:
         self._queue = deque(request for request in self._queue if request.id != request_id)
 
     def step(self) -> Message | None:
-        """Advance the request whose turn it is. All others wait for an `open`, because they need its base."""
+        """Advance the request whose turn it is. All others wait for an `open`, and searches for an `edit`, because they need its result."""
+        if any(request.kind == "edit" for request in self._queue):
+            while self._queue[0].kind in SEARCHES:
+                self._queue.rotate(-1)
         request = self._running = self._queue[0]
         try:
             message = next(request.steps)
@@ -123,8 +131,3 @@ def describe_error(error: Mistake, body: Body | None = None) -> ErrorObject:
 def log_failure(error: Exception) -> None:
     """Without the exception's text and causes, which may quote the user's files."""
     log.error("an editor's request failed with %s\n%s", type(error).__name__, "".join(traceback.format_tb(error.__traceback__)))
-
-
-def _supersedes(kind: str, earlier: str) -> bool:
-    """static/distviz/editor/requests.js has the same rule."""
-    return kind in (earlier, "open") or (kind, earlier) == ("edit", "fix")

@@ -35,6 +35,9 @@ ROUNDS = 3
 """For one test: the best change, one that removes its harm, and the next best."""
 KEPT_SEARCHES = 32
 
+NEXT_STEP = N_("Next, try “Compare strategies” and “Find a fix” on its page. That search shows trade-offs, and can add servers.")
+"""For a search that leaves a test failing."""
+
 
 class PoolSearch:
     """results: those of any earlier search in an equal pool, so that a new comment costs nothing. Call `prepare` first."""
