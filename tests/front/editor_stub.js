@@ -1,8 +1,10 @@
 // Mounts the page "Test a config" on a connection that the test answers: `asked` lists the requests.
 
 import { mountEditor } from "../../static/distviz/editor/page.js";
+import { signal } from "../../static/distviz/lib/html.js";
 
 globalThis.asked = [];
+globalThis.isLost = signal(false);
 
 function ask(kind, body, reply) {
   const request = { kind, body, reply, isOpen: true };
@@ -17,4 +19,5 @@ function ask(kind, body, reply) {
   return { finished, cancel: () => request.finish() };
 }
 
-mountEditor(document.querySelector("#config-editor"), { connection: { ask, close() {} } });
+const connection = { ask, isLost: globalThis.isLost, close() {} };
+mountEditor(document.querySelector("#config-editor"), { connection });

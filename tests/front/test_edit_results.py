@@ -83,7 +83,7 @@ def test_next_edit_moves_nothing_and_plays_only_once_its_table_is_final(page: Pa
     show(page, result=result)
     expect(page.locator(".edit-lane")).to_have_count(2)
     cell = find_cell(page, result, "errors")
-    box, changed = cell.bounding_box(), {"changed": result["changed"][:1]}
+    box, changed = cell.bounding_box(), {"input": "newer"}
     show(page, result=make_provisional(result) | changed)
     expect(cell).to_contain_text("first run")
     expect(cell).to_have_attribute("aria-pressed", "true")
@@ -95,7 +95,8 @@ def test_next_edit_moves_nothing_and_plays_only_once_its_table_is_final(page: Pa
         expect(page.locator(".edit-playback")).to_have_attribute("aria-busy", "false")
     assert len(list_calls(page, "play")) == 2
     show(page, isStale=True)
-    expect(page.locator(".stress-table")).to_have_css("opacity", "0.55")
+    expect(page.locator(".edit-table")).to_have_css("opacity", "0.5")
+    expect(page.get_by_role("button", name="Open the stage")).to_be_disabled()
 
 
 def test_lanes_show_the_counts_of_the_run_at_the_cursor(page: Page, result: dict) -> None:
@@ -144,6 +145,17 @@ def test_playback_asks_for_frames_only_while_it_plays_in_view(page: Page, result
     assert page.evaluate(COUNT_FRAMES) == 0
 
 
+@pytest.mark.parametrize("width", [320, 700])
+def test_a_narrow_table_shows_every_test_of_a_pool_without_scrolling(page: Page, result: dict, width: int) -> None:
+    page.set_viewport_size({"width": width, "height": 1200})
+    (row,) = result["rows"]
+    tests = [test | {"key": test["key"] + suffix} for suffix in ("", "-2", "-3") for test in result["tests"]]
+    show(page, result=result | {"tests": tests, "rows": [row | {"cells": row["cells"] * 3}]})
+    expect(page.locator(".edit-test")).to_have_text([test["title"] for test in tests])
+    for cell in page.locator(".stress-cell, .edit-test").all():
+        expect(cell).to_be_in_viewport(ratio=0.99)
+
+
 @pytest.mark.soak
 def test_fifty_pools_scroll_inside_the_table_on_a_phone(page: Page, result: dict) -> None:
     page.set_viewport_size({"width": 320, "height": 844})
@@ -151,7 +163,6 @@ def test_fifty_pools_scroll_inside_the_table_on_a_phone(page: Page, result: dict
     page.locator("main").evaluate("(main) => (main.hidden = true)")
     show(page, result=result | {"rows": [row, *(row | {"key": f"other-{number}", "title": "<b>" * 30} for number in range(49))]})
     page.locator("main").evaluate("(main) => (main.hidden = false)")
-    page.wait_for_function("() => document.querySelector('.stress-table').scrollLeft > 0")
     expect(page.locator(".edit-lane")).to_have_count(2)
     assert page.locator(".stress-table").bounding_box()["height"] <= 844 / 2
     assert page.evaluate("document.documentElement.scrollWidth") == 320

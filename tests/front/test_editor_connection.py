@@ -12,8 +12,8 @@ const connection = new Connection((given) => {
   handlers = given;
   return { ask: (request) => isUp && sent.push(request) > 0, send: () => isUp, close() {} };
 });
-const ask = (kind, name) => {
-  const request = connection.ask(kind, { name }, () => heard.push(`${name} replied`));
+const ask = (kind, name, log) => {
+  const request = connection.ask(kind, { name, log }, () => heard.push(`${name} replied`));
   request.finished.then(() => heard.push(`${name} finished`), (error) => heard.push(`${name} ${error.status}`));
   return request;
 };
@@ -72,3 +72,24 @@ def test_a_limit_fails_the_unfinished_requests_instead_of_repeating_them(run):
 def test_a_base_that_is_refused_when_it_is_repeated_is_reported_and_tried_again(run):
     sent, heard = run('end(); ask("edit", "second"); tell("base", { error: { status: 429 } }); ask("edit", "third")')
     assert (sent, heard) == (["base", "second", "base", "third"], ["second 429"])
+
+
+def test_a_request_is_repeated_after_one_crash_but_not_after_two(run):
+    crash = 'handlers.onText({ is: "crashed", error: { status: 500 } })'
+    sent, heard = run(f'ask("edit", "second"); {crash}; {crash}; await null; ask("edit", "third"); {crash}')
+    assert (sent, heard) == (["second", "base", "second", "base", "third", "base", "third"], ["second 500"])
+
+
+def test_only_what_restores_a_process_is_marked_as_a_repeat(run):
+    sent, _heard = run('end(); ask("note", "note"); sent = sent.filter((one) => one.isRepeat)')
+    assert sent == ["base", "first"]
+
+
+def test_a_log_is_sent_only_to_a_process_that_lacks_it(run):
+    sent, _heard = run("""
+      const [log, other] = [{ name: "a.log", content: "AAAA" }, { name: "a.log", content: "BBBB" }];
+      const open = (name, given) => [ask("open", name, given), tell(name, { reply: { has_log: true } })];
+      ask("open", "unconfirmed", log); open("new", log); open("held", log); open("other", other);
+      ask("open", "none", null); open("again", other); open("held", other); end();
+      sent = sent.filter((one) => one.body.log?.content)""")
+    assert sent == ["unconfirmed", "new", "other", "again", "held"]

@@ -78,10 +78,10 @@ def test_a_syntax_error_waits_for_a_pause_and_dims_the_table(page, editor):
     expect(page.locator(".is-error")).to_have_count(0)
     page.clock.resume()
     expect(page.locator(".cm-line.is-error")).to_have_text("gzip on;")
-    expect(page.locator(".edit-results.is-stale table")).to_be_visible()
+    expect(page.locator(".edit-table[data-outdated] table")).to_be_visible()
     editor.append(";")
     editor.answer_edit()
-    expect(page.locator(".is-error, .edit-results.is-stale")).to_have_count(0)
+    expect(page.locator(".is-error, .edit-table[data-outdated]")).to_have_count(0)
 
 
 @pytest.mark.soak_except("keys")

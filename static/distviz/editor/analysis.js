@@ -1,8 +1,9 @@
 // Keeps the results in step with a Draft: opens its base, and sends each edit.
 
-import { batch, effect, signal } from "../lib/html.js";
+import { batch, computed, effect, signal } from "../lib/html.js";
 import { base64 } from "../lib/packed_json.js";
 import { t } from "../lib/text.js";
+import { isSameBaseline, isSameInput, isSameTraffic } from "./inputs.js";
 import { isGzipped } from "./intake.js";
 
 /** Changes that follow each other more closely, as from a held key, wait for a pause. */
@@ -13,26 +14,35 @@ const INVALID_INPUT = [400, 422];
 const CONDITION = /^(traffic|objective|load)\b/;
 const encodedLogs = new WeakMap();
 
+/** Each result has the `input` that it was computed from (inputs.js). See `isCurrent`. */
 export class Analysis {
+  /** An EditResult. */
   result = signal(null);
-  /** {message, file, line}: why the text has no result. */
+  /** {message, file, line}: why there is no result. */
   error = signal(null);
+  /** {grey: {path: line numbers}}. */
+  marks = signal({ grey: {} });
+  /** {list}. */
+  notes = signal({ list: [] });
+  /** {progress} while "Find a fix" is running. */
+  search = signal(null);
+  /** {headline, detail} of its last search. The input is that with the fix applied. */
+  fixOutcome = signal(null);
+  #logRefusal = signal(null);
   /** Why the log is not used. */
-  logError = signal("");
-  /** {path: line numbers}. */
-  grey = signal({});
-  /** {list, files: the texts that they are about, or null if they are outdated}. */
-  notes = signal({ list: [], files: null });
-  /** {isRunning, progress, outcome} of "Find a fix". */
-  fix = signal({ isRunning: false, progress: null, outcome: null });
+  logError = computed(() => {
+    const refusal = this.#logRefusal.value;
+    return isSameTraffic(refusal?.input, this.#draft.state.value) ? refusal.message : "";
+  });
   #draft;
   #connection;
   #stopWatching;
-  #wanted = {};
+  #wanted = null;
+  #openedInput = null;
+  #askedInput = null; // of the edit that the server has, which other requests refer to
   #phase = "closed"; // or "opening", "open"
   #openings = 0;
   #isBaseInvalid = false;
-  #refusedLog = null;
   #requests = {};
   #editTimer = 0;
   #errorTimer = 0;
@@ -53,8 +63,14 @@ export class Analysis {
     this.#cancel("open", "edit", "fix");
   }
 
+  /** Whether a result is that of what the page shows now. Otherwise it must look outdated. */
+  isCurrent(result) {
+    return isSameInput(result?.input, this.#draft.state.value);
+  }
+
   /** After an error that is not the text's fault. */
   retry() {
+    this.error.value = null;
     this.#open();
   }
 
@@ -62,45 +78,60 @@ export class Analysis {
   getInputs() {
     const { log, conditions } = this.#draft.state.peek();
     const { mapping: _columnsOfLog, ...others } = conditions;
-    if (!log || log === this.#refusedLog) return { log: null, conditions: others };
+    if (!log || this.logError.peek()) return { log: null, conditions: others };
     const { rate_per_s: _inLog, service_ms: _alsoInLog, ...traffic } = conditions.traffic ?? {};
     return { log, conditions: { ...conditions, traffic } };
   }
 
   async findFix() {
-    const show = (fix) => (this.fix.value = { isRunning: false, progress: null, ...fix });
     let found = null;
-    show({ isRunning: true });
+    this.search.value = { progress: null };
     try {
       const isComplete = await this.#ask("fix", {}, ({ progress, fix }) => {
-        if (progress) show({ isRunning: true, progress });
+        if (progress) this.search.value = { progress };
         found = fix ?? found;
       });
       if (!isComplete) return;
     } catch (error) {
       found = { headline: t("The search for a fix failed"), detail: error.message };
     }
-    if (found?.files) this.apply(found.files, t("Fix applied"));
-    await null; // lets the edit clear the previous outcome first
-    show({ outcome: found && { headline: found.headline, detail: found.detail } });
+    batch(() => {
+      if (found?.files) this.apply(found.files, t("Fix applied"));
+      this.search.value = null;
+      this.fixOutcome.value = found && { ...found, input: this.#draft.state.peek() };
+    });
   }
 
   cancelFix() {
     this.#cancel("fix");
-    this.fix.value = { isRunning: false, progress: null, outcome: null };
+    this.search.value = null;
   }
 
-  /** Only the first few notes get a remedy unasked. */
+  /** Searches for the remedy of a pending note. If that fails, the note gets an `error`. */
   async completeNote(pending) {
     const { pool, test } = pending;
+    const { list, input } = this.notes.peek();
     const replace = (note) => {
-      const { list, files } = this.notes.peek();
-      const complete = note ?? { ...pending, is_pending: false };
-      const others = list.map((one) => (isSameCell(one, pending) ? complete : one));
-      this.notes.value = { list: others, files };
+      const complete = { ...pending, is_pending: false, error: null, ...note };
+      this.notes.value = { list: list.map((one) => (one === pending ? complete : one)), input };
     };
-    if (this.notes.peek().files !== this.#draft.files.peek()) return;
-    await this.#ask("note", { pool, test }, ({ note }) => replace(note)).catch(() => replace(null));
+    if (input !== this.#askedInput) return;
+    try {
+      await this.#ask("note", { pool, test }, ({ note }) => replace(note));
+    } catch (error) {
+      replace({ error: error.message });
+    }
+  }
+
+  cancelNote() {
+    this.#cancel("note");
+  }
+
+  /** After its search has failed. */
+  retryNote(failed) {
+    const { list, input } = this.notes.peek();
+    const pending = { ...failed, is_pending: true, error: null };
+    this.notes.value = { list: list.map((one) => (one === failed ? pending : one)), input };
   }
 
   /** Resolves to {name, text}; the text is empty if nothing differs. */
@@ -114,7 +145,7 @@ export class Analysis {
   /** Puts the texts of a remedy or a fix into the draft. */
   apply(files, label) {
     batch(() => {
-      this.notes.value = { list: [], files: null };
+      this.notes.value = { list: [] };
       this.#draft.replace(files, label);
     });
   }
@@ -124,7 +155,7 @@ export class Analysis {
     if (state !== this.#draft.state.peek()) return;
     this.#wanted = state;
     if (this.#draft.isEmpty.peek()) return;
-    if (["base", "log", "conditions"].some((key) => state[key] !== before[key])) this.#open();
+    if (!isSameBaseline(before, state)) this.#open();
     else if (state.files !== before.files) this.#scheduleEdit();
   }
 
@@ -142,27 +173,26 @@ export class Analysis {
   async #open() {
     const opening = (this.#openings += 1);
     const { log, conditions } = this.getInputs();
-    const files = this.#draft.base.peek();
+    const input = this.#draft.state.peek();
     this.#phase = "opening";
     this.#cancel("open", "edit");
     this.cancelFix();
-    if (this.#draft.log.peek() !== this.#refusedLog || !this.#refusedLog) this.logError.value = "";
     try {
-      const body = { files, log: log && (await encodeLog(log)), conditions };
+      const body = { files: input.base, log: log && (await encodeLog(log)), conditions };
       if (opening !== this.#openings || !(await this.#ask("open", body))) return;
     } catch (error) {
-      if (opening === this.#openings) this.#handleRefusal(error, log);
+      if (opening === this.#openings) this.#handleRefusal(error, input, log);
       return;
     }
     this.#phase = "open";
+    this.#openedInput = input;
     this.#draft.update({ isBaseRead: true });
     this.#edit();
   }
 
-  #handleRefusal(error, log) {
+  #handleRefusal(error, input, log) {
     if (log && (error.field === "log" || error.status === 413)) {
-      this.#refusedLog = log;
-      this.logError.value = error.message;
+      this.#logRefusal.value = { message: error.message, input };
       return this.#open();
     }
     this.#phase = "closed";
@@ -186,35 +216,25 @@ export class Analysis {
   }
 
   async #edit() {
-    const files = this.#draft.files.peek();
+    this.#cancel("edit");
+    const input = (this.#askedInput = { ...this.#openedInput, files: this.#draft.files.peek() });
     const receive = ({ result, marks, notes }) =>
       batch(() => {
         this.error.value = null;
-        if (result) this.result.value = result;
-        if (marks) this.grey.value = marks.grey;
-        if (notes) this.#showNotes(notes, files);
+        if (result) this.result.value = { ...result, input };
+        if (marks) this.marks.value = { ...marks, input };
+        if (notes) this.notes.value = { list: notes, input };
       });
-    this.#cancel("edit");
     try {
-      const isComplete = await this.#ask("edit", { files }, receive);
-      if (isComplete && this.notes.peek().files !== files) this.notes.value = { list: [], files };
+      await this.#ask("edit", { files: input.files }, receive);
     } catch (error) {
-      this.#report(error);
+      this.#report(error, input);
     }
   }
 
-  /** A note that `completeNote` has finished may still be pending in a later list. */
-  #showNotes(notes, files) {
-    const { list, files: before } = this.notes.peek();
-    const known = before === files ? list : [];
-    const choose = (note) =>
-      (note.is_pending && known.find((one) => isSameCell(one, note))) || note;
-    this.notes.value = { list: notes.map(choose), files };
-  }
-
-  #report(error) {
+  #report(error, input = this.#draft.state.peek()) {
     const delay_ms = Math.max(0, this.#changed_ms + ERROR_DELAY_MS - performance.now());
-    const shown = { ...error, message: error.message, canRetry: !isAboutInput(error) };
+    const shown = { ...error, message: error.message, canRetry: !isAboutInput(error), input };
     this.#errorTimer = setTimeout(() => (this.error.value = shown), delay_ms);
   }
 
@@ -236,15 +256,10 @@ export class Analysis {
     }
     if (!kinds.includes("edit")) return;
     this.#cancel("note");
-    // They stay in place, so that the text does not jump, but cannot be applied any more.
-    this.notes.value = { list: this.notes.peek().list, files: null };
+    this.#askedInput = null;
     clearTimeout(this.#editTimer);
     clearTimeout(this.#errorTimer);
   }
-}
-
-function isSameCell(a, b) {
-  return a.pool === b.pool && a.test === b.test;
 }
 
 function isAboutInput({ status }) {

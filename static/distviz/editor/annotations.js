@@ -22,13 +22,22 @@ function defineLayer(name) {
     update({ lines, gutter }, { effects, changes, newDoc }) {
       const set = effects.findLast((effect) => effect.is(setLayer) && effect.value.name === name);
       if (set) return buildLayer(set.value.items, newDoc);
-      return { lines: lines.map(changes), gutter: gutter.map(changes) };
+      const moved = { lines: lines.map(changes), gutter: gutter.map(changes) };
+      return name === "grey" ? dropEditedLines(moved, changes, newDoc) : moved;
     },
     provide: (field) => [
       cm.EditorView.decorations.from(field, ({ lines }) => lines),
       cm.gutterLineClass.from(field, ({ gutter }) => gutter),
     ],
   });
+}
+
+/** Nothing is known about a line once it has been typed in. */
+function dropEditedLines({ lines, gutter }, changes, doc) {
+  const edited = [];
+  changes.iterChangedRanges((_fromA, _toA, from, to) => edited.push([doc.lineAt(from).from, to]));
+  const filter = (at) => !edited.some(([from, to]) => from <= at && at <= to);
+  return { lines: lines.update({ filter }), gutter: gutter.update({ filter }) };
 }
 
 function buildLayer(items, doc) {

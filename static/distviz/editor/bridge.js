@@ -8,6 +8,7 @@ import { ask, backend, upload } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
 import { packFiles } from "../lib/folder.js";
+import { askOnce } from "./connection.js";
 
 const NS_PER_S = 1e9;
 
@@ -21,9 +22,10 @@ export function describeTransfer(log) {
 
 /** Opens the stress test of the edited pool with this key, by default the busiest. */
 export async function compareStrategies(context, pool = null) {
-  const reply = await prepare(context, "strategies", { files: context.files, pool });
-  if (!reply) return;
-  const { document, request } = reply;
+  const { document, request } = await prepare(context, "strategies", {
+    files: context.files,
+    pool,
+  });
   const source = backend.local
     ? { document }
     : { scenario: (await ask("POST", "/api/scenarios/", { document })).key };
@@ -33,9 +35,7 @@ export async function compareStrategies(context, pool = null) {
 
 /** playback: the body of a `play` request, with the moment to open. */
 export async function openStage(context, playback) {
-  const reply = await prepare(context, "lanes", playback);
-  if (!reply) return;
-  const { document, lanes, at_ns } = reply;
+  const { document, lanes, at_ns } = await prepare(context, "lanes", playback);
   const { url } = lanes
     ? await ask("POST", "/api/comparisons/", { document, lanes })
     : await ask("POST", "/api/runs/", { document });
@@ -44,12 +44,11 @@ export async function openStage(context, playback) {
   await visit(address.href);
 }
 
-/** Resolves to Python's reply once the server has the log, or to null if it was cancelled. */
+/** Resolves to Python's reply once the server has the log. */
 async function prepare(context, kind, body) {
-  let reply = null;
   const wanted = { ...body, is_link: Boolean(backend.local) };
-  await context.connection.ask(kind, wanted, (answer) => (reply = answer)).finished;
-  if (reply?.upload) await storeLog(context, reply.upload);
+  const reply = await askOnce(context.connection, kind, wanted);
+  if (reply.upload) await storeLog(context, reply.upload);
   return reply;
 }
 

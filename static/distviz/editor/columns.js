@@ -1,6 +1,6 @@
 // The page with a configuration: the text beside the results, or on a phone as two tabs.
 
-import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/html.js";
+import { html, useEffect, useLayoutEffect, useMemo, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { listPasted } from "./arrivals.js";
 import { compareStrategies, describeTransfer, openStage } from "./bridge.js";
@@ -22,6 +22,8 @@ export function Columns({ workspace }) {
   const [column, setColumn] = useState("text");
   const [chosen, setChosen] = useState(null);
   const [result, error] = [analysis.result.value, analysis.error.value];
+  const isStale = !analysis.isCurrent(result);
+  const obstacle = findObstacle(analysis, connection);
   const selection = result?.rows.some(({ key }) => key === chosen?.[0]) ? chosen : null;
   const focus = useLatest(result?.focus);
   const pool = (selection ?? focus)?.[0];
@@ -50,7 +52,7 @@ export function Columns({ workspace }) {
     if (draft.beganEmpty) editor.takeFocus(); // the control that had it is gone
     return () => editor.destroy();
   }, []);
-  useEffect(() => void (note?.is_pending && analysis.completeNote(note)), [note]);
+  useRemedySearch(analysis, note);
   useUndoKeys(draft);
   useReveal(draft, chosen, error?.line ? error : note, reveal);
   return html`<${Head}
@@ -61,7 +63,7 @@ export function Columns({ workspace }) {
     />
     <${Notices} workspace=${workspace} />
     <${Tabs}
-      tabs=${listColumns(result, error)}
+      tabs=${listColumns(isStale ? null : result, obstacle)}
       current=${column}
       select=${setColumn}
       label=${t("View")}
@@ -74,17 +76,12 @@ export function Columns({ workspace }) {
           error && !result
             ? html`<p class="empty">${t("The results appear when the configuration can be read.")}</p>`
             : html`<${Results}
-                ...${{ result, selection, connection }}
-                isStale=${Boolean(error)}
+                ...${{ result, isStale, obstacle, selection, connection }}
                 onSelect=${setChosen}
                 onShowLine=${showLine}
                 onOpenStage=${(body) => workspace.attempt(() => openStage(getContext(), body))}
                 stageHint=${hint}
-                fix=${{
-                  ...analysis.fix.value,
-                  start: () => analysis.findFix(),
-                  cancel: () => analysis.cancelFix(),
-                }}
+                fix=${describeFix(analysis)}
               />`
         }
         ${
@@ -97,8 +94,28 @@ export function Columns({ workspace }) {
     </div>`;
 }
 
-function listColumns(result, error) {
-  const [state, sign, words] = describeState(result, error);
+/** What keeps the results from following the text: "connection", "input", "failure" or null. */
+function findObstacle(analysis, connection) {
+  const error = analysis.error.value;
+  if (connection.isLost.value) return "connection";
+  if (!analysis.isCurrent(error)) return null;
+  return error.canRetry ? "failure" : "input";
+}
+
+function describeFix(analysis) {
+  const [search, outcome] = [analysis.search.value, analysis.fixOutcome.value];
+  return {
+    isRunning: Boolean(search),
+    progress: search?.progress,
+    outcome: analysis.isCurrent(outcome) ? outcome : null,
+    start: () => analysis.findFix(),
+    cancel: () => analysis.cancelFix(),
+  };
+}
+
+/** result: null unless it is current. */
+function listColumns(result, obstacle) {
+  const [state, sign, words] = describeState(result, obstacle);
   const label = html`${t("Results")}
     <span class=${`tag plain ${state}`}><span aria-hidden="true">${sign}</span>${words}</span>`;
   return [
@@ -108,8 +125,9 @@ function listColumns(result, error) {
 }
 
 /** [the class of a tag, a sign, a few words]. */
-function describeState(result, error) {
-  if (error) return ["stopped", "!", t("error")];
+function describeState(result, obstacle) {
+  if (obstacle === "connection") return ["stopped", "!", t("offline")];
+  if (obstacle) return ["stopped", "!", t("error")];
   if (!result?.headline || result.is_regression === null) return ["stopped", "…", t("running")];
   if (result.is_regression) return ["failed", "▲", t("worse")];
   if (result.severity === "undecided" || result.unsimulated.some(({ risk }) => risk))
@@ -119,20 +137,24 @@ function describeState(result, error) {
   return result.rows.some(fails) ? ["unknown", "!", t("SLO missed")] : ["ok", "✓", t("OK")];
 }
 
+/** A search takes seconds, so there is one only for the note that is shown, and while it is. */
+function useRemedySearch(analysis, note) {
+  useEffect(() => {
+    if (!note?.is_pending) return;
+    analysis.completeNote(note);
+    return () => analysis.cancelNote();
+  }, [note]);
+}
+
 /**
- * Scrolls to `place`, {file, line}, once after the page opens and once after each selection.
- * It never moves the text away from someone who has begun to type.
+ * Scrolls to `place`, {file, line}, after the page opens and after each selection, also when a
+ * remedy moves it. It never moves the text away from someone who has changed it since.
  */
 function useReveal(draft, selection, place, reveal) {
-  const typedBefore = useRef(0);
+  const selectedFiles = useMemo(() => draft.files.peek(), [selection]);
   useLayoutEffect(() => {
-    if (selection) typedBefore.current = draft.typedCount;
-  }, [selection]);
-  useLayoutEffect(() => {
-    if (place && typedBefore.current === draft.typedCount && !draft.lastStep.value)
-      reveal(place.file, place.line);
-  }, [place]);
-  useLayoutEffect(() => void (selection && place && reveal(place.file, place.line)), [selection]);
+    if (place && selectedFiles === draft.files.peek()) reveal(place.file, place.line);
+  }, [place, selection]);
 }
 
 /** They also work outside the text, such as right after "Find a fix". */

@@ -1,7 +1,9 @@
 // The editor's connection to Python on the server (simulator/web/socket/editor.py). The server
 // forgets the base when the socket is lost or has been idle, so it is sent again when it is needed.
 
+import { effect, signal } from "../lib/html.js";
 import { Socket } from "../lib/socket.js";
+import { t } from "../lib/text.js";
 import { Requests } from "./requests.js";
 
 const PART_BYTES = 512 * 1024;
@@ -12,37 +14,52 @@ const PART_BYTES = 512 * 1024;
  * `ask(kind, body, onReply)` returns `{finished, cancel()}`. `finished` resolves when the request is
  * done or cancelled, and rejects with `{message, field, status, file, line}`. A request that a lost
  * connection interrupts starts again from its first reply.
- * `onState` gets "connecting", "live" or "reconnecting".
+ * `isLost` is a signal.
  */
-export function connect({ url = "/ws/editor/", onState = () => {} } = {}) {
-  return new Connection(
-    (handlers) => new EditorSocket(url, { ...handlers, onBinary() {}, onState }),
-  );
+export function connect(url = "/ws/editor/") {
+  return new Connection((handlers) => new EditorSocket(url, { ...handlers, onBinary() {} }));
+}
+
+/**
+ * For a button: resolves to the last reply. Rather than wait for a lost connection, or end without
+ * a reply, it rejects with an error that has a `message`.
+ */
+export async function askOnce(connection, kind, body) {
+  let last = null;
+  const request = connection.ask(kind, body, (reply) => (last = reply));
+  const stopWatching = effect(() => void (connection.isLost.value && request.cancel()));
+  await request.finished.finally(stopWatching);
+  if (last) return last;
+  if (connection.isLost.peek()) throw new Error(t("The server could not be reached."));
+  throw new Error(t("The original or the conditions changed meanwhile. Try again."));
 }
 
 class EditorSocket extends Socket {
-  ask({ id, kind, body }) {
+  ask({ id, kind, body, isRepeat }) {
     const bytes = new TextEncoder().encode(JSON.stringify(body));
     for (let start = 0; start < bytes.length; start += PART_BYTES) {
       this.sendFrame(bytes.subarray(start, start + PART_BYTES));
     }
-    return this.send({ do: "ask", id, kind });
+    return this.send({ do: "ask", id, kind, is_repeat: isRepeat });
   }
 }
 
-/** `openSocket({onOpen, onText})` gives an EditorSocket, or on an interactive site its stand-in. */
+/** `openSocket({onOpen, onText, onState})` gives an EditorSocket, or a site's stand-in for one. */
 export class Connection {
+  isLost = signal(false);
   #requests = new Requests();
   #socket;
   #accepted = { open: null, edit: null }; // the latest bodies that the server could read
   #isCurrent = false; // whether the server has them, and all unfinished requests
   #repeatedOpenId = null;
   #hasWarmed = false;
+  #sentLog = null; // {id, log, isHeld} of the latest "open" that this process got
 
   constructor(openSocket) {
     this.#socket = openSocket({
       onOpen: () => this.#opened(),
       onText: (message) => this.#receive(message),
+      onState: (state) => (this.isLost.value = state === "reconnecting"),
     });
   }
 
@@ -67,14 +84,15 @@ export class Connection {
   }
 
   #opened() {
-    this.#isCurrent = false;
-    this.#restore();
+    this.#ended(null);
     if (!this.#hasWarmed) this.#socket.send({ do: "warm" });
     this.#hasWarmed = true;
   }
 
   #receive(message) {
     if (message.is === "ended") return this.#ended(message.error);
+    if (message.is === "crashed") return this.#crashed(message.error);
+    if (message.reply?.has_log) return this.#noteHeldLog(message.id);
     if (message.error && message.id === this.#repeatedOpenId) return this.#ended(message.error);
     const request = this.#requests.get(message.id);
     if (message.reply && request && request.kind in this.#accepted) {
@@ -83,8 +101,22 @@ export class Connection {
     this.#requests.receive(message);
   }
 
+  #noteHeldLog(id) {
+    if (this.#sentLog?.id === id) this.#sentLog.isHeld = true;
+  }
+
+  /** A request is sent again after one crash. After a second, it is likely to be the cause. */
+  #crashed(error) {
+    for (const request of this.#requests.list()) {
+      if (request.hasCrashed) this.#requests.finish(request, error);
+      request.hasCrashed = true;
+    }
+    this.#ended(null);
+  }
+
   #ended(error) {
     this.#isCurrent = false;
+    this.#sentLog = null;
     if (!error) return this.#restore();
     for (const request of this.#requests.list()) this.#requests.finish(request, error);
   }
@@ -105,7 +137,7 @@ export class Connection {
   #repeat(kind, body) {
     const id = this.#requests.nextId();
     if (kind === "open") this.#repeatedOpenId = id;
-    this.#send({ id, kind, body });
+    this.#send({ id, kind, body, isRepeat: true });
   }
 
   #resend(request) {
@@ -113,7 +145,16 @@ export class Connection {
     this.#send(request);
   }
 
-  #send({ id, kind, body }) {
-    this.#isCurrent = this.#socket.ask({ id, kind, body: body ?? {} });
+  #send({ id, kind, body = {}, isRepeat = false }) {
+    const sent = kind === "open" ? this.#omitHeldLog(id, body) : body;
+    this.#isCurrent = this.#socket.ask({ id, kind, body: sent, isRepeat });
+  }
+
+  /** The body of an "open", with only the name of a log that the process has already. */
+  #omitHeldLog(id, body) {
+    const { log } = body;
+    const isHeld = Boolean(this.#sentLog?.isHeld) && this.#sentLog.log === log;
+    this.#sentLog = { id, log, isHeld };
+    return isHeld ? { ...body, log: { name: log.name } } : body;
   }
 }

@@ -1,9 +1,13 @@
 // The unfinished requests of an editor, whichever side answers them. The messages are those of
 // simulator/studies/edit/editor/scheduler.py.
 
-/** The same rule as in scheduler.py, which therefore needs no message to cancel such a request. */
+/** The same rule as in kinds.py, so the scheduler needs no message to cancel such a request. */
 function supersedes(kind, earlier) {
-  return kind === earlier || kind === "open" || (kind === "edit" && earlier === "fix");
+  return (
+    kind === earlier ||
+    (kind === "open" && earlier !== "patch") ||
+    (kind === "edit" && earlier === "fix")
+  );
 }
 
 export class Requests {

@@ -49,16 +49,18 @@ export class TextEditor {
     if (before !== undefined) view.scrollDOM.scrollTop += (findCursor() ?? before) - before;
   }
 
-  /** Scrolls only the editor, never the page. Resolves when the line is drawn. */
+  /** Scrolls only the editor, never the page, to a line and its note. Resolves when it is drawn. */
   async reveal(line) {
     const { scrollDOM } = this.#view;
     // The heights of lines that have not been drawn are estimates, so the second pass corrects.
     for (let pass = 0; pass < 2; pass += 1) {
       await new Promise(requestAnimationFrame);
-      const { top, bottom } = this.#view.lineBlockAt(this.#findLine(line).from);
-      const isVisible =
-        top >= scrollDOM.scrollTop && bottom + 16 <= scrollDOM.scrollTop + scrollDOM.clientHeight;
-      if (!isVisible) scrollDOM.scrollTop = top - scrollDOM.clientHeight / 3;
+      const { top } = this.#view.lineBlockAt(this.#findLine(line).from);
+      // A note belongs to the block of the next line.
+      const { bottom } = this.#view.lineBlockAt(this.#findLine(line + 1).from);
+      const spare = Math.max(0, scrollDOM.clientHeight - (bottom + 16 - top));
+      const isVisible = top - spare <= scrollDOM.scrollTop && scrollDOM.scrollTop <= top;
+      if (!isVisible) scrollDOM.scrollTop = top - spare / 2;
     }
     await new Promise(requestAnimationFrame);
   }

@@ -2,6 +2,7 @@
 
 import { html, useEffect, useLayoutEffect, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
+import { markOutdated } from "../lib/outdated.js";
 import { t, tn } from "../lib/text.js";
 import { chooseFiles } from "./arrivals.js";
 import { LOG_TAB } from "./draft.js";
@@ -78,7 +79,7 @@ function listTabs(draft, analysis) {
 function Code({ draft, analysis, editor, note }) {
   const path = draft.tab.value;
   const text = draft.files.value[path];
-  const [changes, grey, error] = [draft.changes.value, analysis.grey.value, analysis.error.value];
+  const [changes, marks, error] = [draft.changes.value, analysis.marks.value, analysis.error.value];
   const mark = (lines, className) => lines.map((line) => ({ line, className }));
   // Each layer is set only when its source changes. In between it moves with the text.
   useLayoutEffect(() => {
@@ -86,20 +87,24 @@ function Code({ draft, analysis, editor, note }) {
     const { lines, gaps } = changes[path];
     editor.annotate("changes", [...mark(lines, "is-changed"), ...mark(gaps, "is-after-removed")]);
   }, [path, changes]);
-  useLayoutEffect(() => editor.annotate("grey", mark(grey[path] ?? [], "is-grey")), [path, grey]);
   useLayoutEffect(() => {
-    const block = html`<${ErrorBlock} error=${error} />`;
+    const grey = analysis.isCurrent(marks) ? marks.grey[path] : null;
+    editor.annotate("grey", mark(grey ?? [], "is-grey"));
+  }, [path, marks]);
+  useLayoutEffect(() => {
+    const block = html`<${ErrorBlock} ...${{ error, analysis }} />`;
     const isHere = error?.file === path && error.line;
     editor.annotate("error", isHere ? [{ line: error.line, className: "is-error", block }] : []);
   }, [path, error]);
   useLayoutEffect(() => {
     const onApplied = () => editor.takeFocus();
-    const block = html`<${NoteBlock} ...${{ note, draft, analysis, onApplied }} />`;
+    const block = html`<${NoteBlock} ...${{ note, analysis, onApplied }} />`;
     const isHere = note?.file === path;
     editor.annotate("note", isHere ? [{ line: note.line, className: "is-noted", block }] : []);
   }, [path, note]);
   const attach = (place) => place && !place.firstChild && place.append(editor.element);
-  return html`<div class="config-code" translate="no" ref=${attach}></div>
+  const className = `config-code ${analysis.isCurrent(marks) ? "" : "has-old-marks"}`;
+  return html`<div class=${className} translate="no" ref=${attach}></div>
     <p id="config-keys" hidden>${t("Press Escape and then Tab to leave the editor.")}</p>`;
 }
 
@@ -129,7 +134,7 @@ function Problems({ draft, analysis, showLine }) {
   return html`<div class="config-problems" role="status">
     ${
       error &&
-      html`<p class="is-error">
+      html`<p class="is-error" ...${markOutdated(!analysis.isCurrent(error))}>
         ${place ? link(place, () => showLine(error.file, error.line)) : error.message}${" "}
         ${place && html`<span class="visually-hidden">${error.message}</span>`}
         ${error.canRetry && link(t("Try again"), () => analysis.retry())}
@@ -148,7 +153,7 @@ function Problems({ draft, analysis, showLine }) {
 function Footer({ draft, analysis, editor }) {
   const count = Object.values(draft.changes.value).reduce((sum, one) => sum + one.count, 0);
   const step = draft.lastStep.value;
-  const hasGrey = analysis.grey.value[draft.tab.value]?.length > 0;
+  const hasGrey = analysis.marks.value.grey[draft.tab.value]?.length > 0;
   // The button may disappear, and the focus with it.
   const link = (label, act) => {
     const click = () => {

@@ -39,12 +39,8 @@ export class Assistant {
 
   /** Gets each message that the page has sent to the first worker. */
   follow(message) {
-    if (message.kind === "open") {
-      this.#opening = message;
-      this.#isLogLarge = message.body.log?.content.length > MAX_LOG_CHARACTERS;
-      if (this.#isLogLarge) this.stop();
-    }
-    if (["open", "edit"].includes(message.kind) || message.do === "cancel") this.#send(message);
+    if (message.kind === "open") this.#followOpening(message);
+    else if (message.kind === "edit" || message.do === "cancel") this.#send(message);
   }
 
   /** cells: from the first worker. */
@@ -55,6 +51,15 @@ export class Assistant {
   stop() {
     this.#engine?.then((engine) => engine.stop());
     this.#engine = null;
+  }
+
+  /** The page leaves out the content of a log that the first worker has. This one may lack it. */
+  #followOpening(message) {
+    const log = message.body.log && { ...this.#opening?.body.log, ...message.body.log };
+    this.#opening = { ...message, body: { ...message.body, log } };
+    this.#isLogLarge = log?.content.length > MAX_LOG_CHARACTERS;
+    if (this.#isLogLarge) this.stop();
+    this.#send(this.#opening);
   }
 
   #open() {

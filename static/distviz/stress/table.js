@@ -221,6 +221,7 @@ export function Table({
   const renderCell = (row, y, column, x) => html`<td key=${column.key}>
     <${CellView}
       cell=${row.cells[x]}
+      column=${column}
       measure=${measure}
       isMainMeasure=${isMainMeasure}
       aria-pressed=${row === selected?.row && column === selected.column}
@@ -276,7 +277,7 @@ function isColoured({ names }, row, selected) {
   return row.is_own || row.key in names || row === selected?.row;
 }
 
-function Cell({ cell, measure, isMainMeasure, ...attributes }) {
+function Cell({ cell, column: _named, measure, isMainMeasure, ...attributes }) {
   const { state, is_worse, values } = cell;
   // in another measure it may well be better
   const mark = is_worse && !isMainMeasure ? "" : cell.mark;

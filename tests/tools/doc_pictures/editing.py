@@ -17,7 +17,7 @@ def edit_sample(visit: Visit) -> bytes:
     page.keyboard.press("End")
     page.keyboard.insert_text("\n        least_conn;")
     page.locator(".edit-table [data-change=worse]").first.click()
-    page.locator(".config-note:not(.is-stale)").get_by_role("button", name="Apply").wait_for()
+    page.locator(".config-note:not([data-outdated])").get_by_role("button", name="Apply").wait_for()
     return visit.photograph()
 
 
@@ -38,7 +38,7 @@ def edit_manifests(visit: Visit) -> bytes:
 def film_edit(visit: Visit) -> bytes:
     """A line is typed, makes a test worse, and the note's remedy is applied. The waits for results are cut."""
     page, film = visit.page, Film(visit, 1280, 846)
-    apply = page.locator(".config-note:not(.is-stale)").get_by_role("button", name="Apply")
+    apply = page.locator(".config-note:not([data-outdated])").get_by_role("button", name="Apply")
     fault = page.locator(".edit-lanes").get_by_text("returns errors").first
     page.goto("/test/")
     visit.press("NGINX")

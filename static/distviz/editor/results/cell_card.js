@@ -2,6 +2,7 @@
 
 import { span } from "../../lib/format.js";
 import { html, useLayoutEffect, useRef, useState } from "../../lib/html.js";
+import { markOutdated } from "../../lib/outdated.js";
 import { t } from "../../lib/text.js";
 import { keepUnits } from "../../stress/text.js";
 import { findPosition, findTime, STEPS, useClock } from "./clock.js";
@@ -12,7 +13,7 @@ import { usePlayback } from "./request.js";
 const AS_TESTED = { actions: [], load: 1 };
 const MAX_FAULTS = 100;
 
-export function CellCard({ result, selected, connection, onOpenStage, stageHint }) {
+export function CellCard({ result, isStale, selected, connection, onOpenStage, stageHint }) {
   const { row, column, cell } = selected;
   const [changes, change] = useChanges(`${row.key}/${column.key}`);
   const request = { pool: row.key, test: column.key, ...changes };
@@ -33,11 +34,13 @@ export function CellCard({ result, selected, connection, onOpenStage, stageHint 
     });
   const isSameCell = body?.pool === row.key && body.test === column.key;
   const openStage = () =>
+    !isStale &&
     onOpenStage({ ...request, ...(isSameCell && { seed: playback.seed, at_ns: findCursor(1) }) });
   const isChanged = changes.actions.length > 0 || changes.load !== 1;
   return html`<section
     class="stress-card edit-cell"
     ref=${element}
+    ...${markOutdated(isStale)}
     aria-label=${t("Selected cell")}
   >
     <header>
@@ -46,13 +49,24 @@ export function CellCard({ result, selected, connection, onOpenStage, stageHint 
       ${
         isShown &&
         onOpenStage &&
-        html`<button type="button" class="stress-more" title=${stageHint} onClick=${openStage}>
+        html`<button
+          type="button"
+          class="stress-more"
+          title=${stageHint}
+          aria-disabled=${isStale}
+          onClick=${openStage}
+        >
           ${t("Open the stage")}
         </button>`
       }
     </header>
     <${Cause} ...${{ column, cell, isChanged }} />
-    <div class="edit-playback" aria-busy=${!isCurrent} inert=${isShown && !isSameCell}>
+    <div
+      class="edit-playback"
+      aria-busy=${!isCurrent}
+      inert=${isShown && !isSameCell}
+      ...${markOutdated(isShown && !isCurrent)}
+    >
       ${
         isShown &&
         html`<${Lanes}

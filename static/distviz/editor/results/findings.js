@@ -27,8 +27,11 @@ export function Findings({ result, onSelect, onShowLine }) {
   `;
 }
 
-/** result: null before the first verdict. status: what is being computed. */
-export function Folds({ result, status, onSelect, onShowLine }) {
+/**
+ * result: null before the first verdict. status: an element that says what is being computed.
+ * dimmed: the attributes that mark the result as outdated, if it is.
+ */
+export function Folds({ result, status, dimmed, onSelect, onShowLine }) {
   const [openKey, setOpenKey] = useState("");
   const folds = result ? listFolds(result, { onSelect, onShowLine }) : [];
   const open = folds.find(({ key }) => key === openKey);
@@ -46,9 +49,9 @@ export function Folds({ result, status, onSelect, onShowLine }) {
           ${icon("down")}${title}
         </button>`,
       )}
-      <span class="edit-status">${status}</span>
+      ${status}
     </div>
-    ${open && html`<div class="edit-fold stress-results">${open.content}</div>`}
+    ${open && html`<div class="edit-fold stress-results" ...${dimmed}>${open.content}</div>`}
   `;
 }
 

@@ -7,7 +7,8 @@ import { TableCard } from "./table.js";
 import { Verdict } from "./verdict.js";
 
 /**
- * result: an EditResult, or null before the first one. isStale: it is not that of the current text.
+ * result: an EditResult, or null before the first one. isStale: it is that of an older input.
+ * obstacle: why no newer one is being computed, if so: "connection", "input" or "failure".
  * selection: [pool key, test key], or null for the result's focus.
  * fix: {isRunning, progress, outcome, start, cancel}, the search for a fix.
  * stageHint: what opening the stage sends to the server.
@@ -15,6 +16,7 @@ import { Verdict } from "./verdict.js";
 export function Results({
   result,
   isStale,
+  obstacle,
   selection,
   onSelect,
   connection,
@@ -25,13 +27,13 @@ export function Results({
 }) {
   const focus = useLatest(result?.focus);
   const selected = result && (findCell(result, selection) ?? findCell(result, focus));
-  return html`<div class=${`edit-results ${isStale ? "is-stale" : ""}`}>
-    <${Verdict} ...${{ result, isStale, fix, onSelect, onShowLine }} />
-    ${result?.rows.length > 0 && html`<${TableCard} ...${{ result, selected, onSelect }} />`}
+  return html`<div class="edit-results">
+    <${Verdict} ...${{ result, isStale, obstacle, fix, onSelect, onShowLine }} />
+    ${result?.rows.length > 0 && html`<${TableCard} ...${{ result, isStale, selected, onSelect }} />`}
     ${
       selected &&
       html`<${CellCard}
-        ...${{ result, selected, connection, onOpenStage, stageHint }}
+        ...${{ result, isStale, selected, connection, onOpenStage, stageHint }}
       />`
     }
   </div>`;

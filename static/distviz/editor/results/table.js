@@ -1,12 +1,13 @@
 // The table of an edit: a row for each pool, with the original's value in each cell that changed.
 
 import { html } from "../../lib/html.js";
+import { markOutdated } from "../../lib/outdated.js";
 import { t } from "../../lib/text.js";
 import { useWidth } from "../../lib/width.js";
 import { CellButton, Table } from "../../stress/table.js";
 import { keepUnits } from "../../stress/text.js";
 
-export function TableCard({ result, selected, onSelect }) {
+export function TableCard({ result, isStale, selected, onSelect }) {
   const [card, width] = useWidth(0, 0);
   const isProvisional = result.rows.some((row) => row.cells.some((cell) => cell.is_provisional));
   const basis = result.changed.length > 0 ? t("Against your original") : t("Your original");
@@ -14,6 +15,7 @@ export function TableCard({ result, selected, onSelect }) {
     class="stress-card stress-results edit-table is-running"
     ref=${card}
     aria-labelledby="edit-measure"
+    ...${markOutdated(isStale)}
   >
     <header>
       <h2 id="edit-measure">${t("Requests that failed or were late")}</h2>
@@ -39,8 +41,10 @@ function renderTitle({ title, note }) {
   return html`<span title=${title}>${title}</span> <small>${note}</small>`;
 }
 
-function Cell({ cell, ...attributes }) {
-  return html`<${CellButton}
+/** Its test's name is shown in place of the table's head where the columns wrap. */
+function Cell({ cell, column, ...attributes }) {
+  return html`<span class="edit-test" aria-hidden="true">${column.title}</span>
+  <${CellButton}
     state=${cell.state}
     text=${cell.share?.text}
     data-change=${cell.change || undefined}

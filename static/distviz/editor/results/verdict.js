@@ -1,6 +1,7 @@
 // The card above the table: the verdict on the edit, and the search for a fix.
 
 import { html } from "../../lib/html.js";
+import { markOutdated } from "../../lib/outdated.js";
 import { t } from "../../lib/text.js";
 import { keepUnits } from "../../stress/text.js";
 import { Findings, Folds, LineLinks } from "./findings.js";
@@ -9,36 +10,41 @@ import { useLatest } from "./latest.js";
 const LONG_HEADLINE = 52;
 
 /** A verdict can turn until the checks have run. The previous one stays meanwhile, dimmed. */
-export function Verdict({ result, isStale, fix, onSelect, onShowLine }) {
+export function Verdict({ result, isStale, obstacle, fix, onSelect, onShowLine }) {
   const isFinal = ["lines", "done"].includes(result?.stage);
   const shown = useLatest(isFinal && result);
   const complete = useLatest(result?.stage === "done" && result);
-  const severity = isFinal ? shown.severity : "undecided";
-  const outdated = isFinal ? "" : "is-outdated";
+  const isOutdated = isStale || !isFinal;
+  const severity = isOutdated ? "undecided" : shown.severity;
+  const dimmed = markOutdated(Boolean(shown) && isOutdated);
   return html`<section
-    class=${`stress-card stress-verdict edit-verdict is-${severity} ${outdated}`}
+    class=${`stress-card stress-verdict edit-verdict is-${severity} ${isOutdated ? "is-outdated" : ""}`}
     aria-label=${t("Verdict")}
   >
     <div class="edit-verdict-top">
-      <div class="stress-verdict-text">
+      <div class="stress-verdict-text" ...${dimmed}>
         ${
           shown
             ? html`<${Claim} result=${shown} onShowLine=${onShowLine} />`
-            : !isStale && html`<h2>${t("Running the stress test…")}</h2>`
+            : !obstacle && html`<h2>${t("Running the stress test…")}</h2>`
         }
       </div>
       <${FixButton}
         fix=${fix}
         isOffered=${shown && hasFailure(shown)}
-        isReady=${isFinal && !isStale}
+        isReady=${!isOutdated && !obstacle}
       />
     </div>
     <${FixStatus} ...${fix} />
-    ${shown && html`<${Findings} result=${shown} ...${{ onSelect, onShowLine }} />`}
+    <div class="edit-details" ...${dimmed}>
+      ${shown && html`<${Findings} result=${shown} ...${{ onSelect, onShowLine }} />`}
+    </div>
     <${Folds}
       result=${shown}
-      status=${describeStatus(result, isStale)}
-      ...${{ onSelect, onShowLine }}
+      status=${html`<span class=${`edit-status ${obstacle ? "is-stopped" : ""}`}>
+        ${describeStatus(isStale ? null : result, obstacle)}
+      </span>`}
+      ...${{ dimmed, onSelect, onShowLine }}
     />
     <p class="visually-hidden" role="status">${complete?.headline}</p>
   </section>`;
@@ -76,9 +82,12 @@ function hasFailure({ rows }) {
   return rows.some(({ cells }) => cells.some(({ state }) => state === "fail" || state === "near"));
 }
 
-function describeStatus(result, isStale) {
-  if (isStale) return t("Not updated: the text has an error");
+/** result: null unless it is current. */
+function describeStatus(result, obstacle) {
   if (result?.stage === "done") return "";
+  if (obstacle === "connection") return t("Not updated: no connection to the server");
+  if (obstacle === "input") return t("Not updated: the input has an error");
+  if (obstacle) return t("Not updated: the test could not be run");
   if (result?.stage === "lines" && (result.findings.length > 0 || !result.application))
     return t("Finding the responsible lines…");
   return result?.stage === "checks" ? t("Checking ordinary traffic…") : t("Simulating…");
