@@ -16,7 +16,7 @@ OUTDATED = "[data-outdated]"
 NOTICE = ".connection-notice"
 LOG = "time,first,second\n" + "".join(f"{1_700_000_000 + row},0.01,0.02\n" for row in range(50))
 STUDIES = {
-    "experiments": {"scenario": "calm", "seeds": 2, "duration_s": 10, "axes": []},
+    "experiments": {"scenario": "calm", "seeds": 2, "duration_s": 10, "axes": [{"path": "arrivals.rate_per_s", "values": [20, 30]}]},
     "hunts": {"scenario": "paxos-duel", "seeds": 2},
     "stress-tests": {"scenario": "calm", "tests": ["none"], "seeds": 2, "strategies": ["random"]},
 }
@@ -64,7 +64,7 @@ def network(page: Page) -> Iterator[Network]:
     assert not errors
 
 
-def test_the_home_page_the_stage_and_my_work_catch_up(network: Network) -> None:
+def test_the_home_page_the_stage_my_work_and_the_form_catch_up(network: Network) -> None:
     page = network.page
     network.is_cut = True
     run = post(page, "/api/runs/", {"scenario": "calm"})
@@ -82,6 +82,11 @@ def test_the_home_page_the_stage_and_my_work_catch_up(network: Network) -> None:
     expect(page.locator(f"{OUTDATED} article")).to_have_count(1)
     network.restore()
     expect(page.locator("[data-part=rows] article")).to_have_count(0)
+
+    page.goto("/scenarios/calm/", wait_until="networkidle")
+    network.is_cut = True
+    page.locator("input[id*=rate_per_s]").first.fill("33")
+    network.restore()
 
 
 @pytest.mark.parametrize("kind", STUDIES)

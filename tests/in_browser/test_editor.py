@@ -65,7 +65,7 @@ def test_an_endless_loop_is_stopped_and_an_error_points_at_its_line(reader):
     reader.keyboard.type("#")
     expect(code(reader)).to_contain_text("#print(1)")
     expect(reader.locator(".cm-lintRange-error")).to_have_count(0)
-    expect(reader.locator(".editor-outcome")).to_contain_text("changed since this test")
+    expect(reader.locator(".editor-outcome[data-outdated]")).to_contain_text("changed since this test")
 
 
 def test_a_link_neither_runs_nor_replaces_the_draft_unasked(reader):
