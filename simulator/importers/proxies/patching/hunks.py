@@ -7,15 +7,14 @@ Where that line must stay hidden, a hunk has no context at all. `patch` finds it
 
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
-from difflib import SequenceMatcher
-from itertools import takewhile
+from itertools import chain, takewhile
 from typing import NamedTuple
+
+from simulator.importers.proxies.patching.common_lines import match_lines
 
 CONTEXT = 3
 _EMPTY_BLOB = b"e69de29"
 """Git's name of an empty file, which has no hunk."""
-_LINES_MATCHED_EXACTLY = 3000
-"""Among more lines, frequent ones are skipped at first, since the time grows with the square of their number."""
 
 
 class Change(NamedTuple):
@@ -33,8 +32,15 @@ def split_lines(content: bytes) -> list[bytes]:
 
 def find_changes(old: Sequence[bytes], new: Sequence[bytes]) -> list[Change]:
     """In order, with at least one unchanged line between any two."""
-    matcher = SequenceMatcher(None, old, new, autojunk=len(old) > _LINES_MATCHED_EXACTLY)
-    return [Change(start, end, list(new[first:last])) for tag, start, end, first, last in matcher.get_opcodes() if tag != "equal"]
+    blocks: list[tuple[range, range]] = []
+    old_start = new_start = 0
+    for old_end, new_end in chain(match_lines(old, new), [(len(old), len(new))]):
+        removed, added = range(old_start, old_end), range(new_start, new_end)
+        if removed or added:
+            blocks.append((removed, added))
+            _join_last(blocks, old, new)
+        old_start, new_start = old_end + 1, new_end + 1
+    return [Change(removed.start, removed.stop, list(new[added.start : added.stop])) for removed, added in blocks]
 
 
 def apply_changes(old: Sequence[bytes], changes: Sequence[Change]) -> bytes:
@@ -85,6 +91,20 @@ def write_hunks(
         lines += _list_lines(old, group, start, shown)
         growth += added
     return b"".join(line if line.endswith(b"\n") else line + b"\n\\ No newline at end of file\n" for line in lines)
+
+
+def _join_last(blocks: list[tuple[range, range]], old: Sequence[bytes], new: Sequence[bytes]) -> None:
+    """Move the last insertion or removal up to the change above it, if the result is the same.
+
+    Otherwise a new block would be split wherever it has a line of the old text, such as a closing brace.
+    """
+    while len(blocks) > 1 and not all(blocks[-1]):
+        (removed_above, added_above), (removed, added) = blocks[-2:]
+        gap = removed.start - removed_above.stop
+        lines, block = (old, removed) if removed else (new, added)
+        if any(lines[block.start - offset] != lines[block.stop - offset] for offset in range(1, gap + 1)):
+            return
+        blocks[-2:] = [(range(removed_above.start, removed.stop - gap), range(added_above.start, added.stop - gap))]
 
 
 def _count_shown(lines: Sequence[bytes], may_show: Callable[[bytes], bool]) -> int:
