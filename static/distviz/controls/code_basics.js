@@ -17,6 +17,7 @@ export function listBasics(keys) {
       ...cm.defaultKeymap,
       cm.indentWithTab,
     ]),
+    cm.EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
     // Whoever only tabs through the page must neither get stuck nor change the code.
     cm.EditorView.domEventObservers({
       blur: (_event, view) => view.setTabFocusMode(true),
@@ -25,4 +26,16 @@ export function listBasics(keys) {
         ["Tab", "Shift", "Escape"].includes(key) || view.setTabFocusMode(false),
     }),
   ];
+}
+
+/** Chromium would keep the old text's colour in an inline style, which our CSP forbids. */
+function typeOverSelection({ inputType, data, cancelable }, view) {
+  const { state } = view;
+  const { from, to, empty } = state.selection.main;
+  if (inputType !== "insertText" || !data || !cancelable || empty || state.readOnly) return false;
+  const insert = () =>
+    state.update(state.replaceSelection(data), { scrollIntoView: true, userEvent: "input.type" });
+  const handlers = state.facet(cm.EditorView.inputHandler); // such as the one that closes brackets
+  if (!handlers.some((handle) => handle(view, from, to, data, insert))) view.dispatch(insert());
+  return true;
 }
