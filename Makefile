@@ -108,6 +108,7 @@ docs: tools
 	@$(VENV) -m tests.tools.doc_tables
 	@$(VENV) -m tests.tools.status_thresholds
 	@$(VENV) -m tests.tools.browser_outcomes
+	@$(VENV) -m tests.tools.editor_limits
 
 pictures: chromium browser-runtime
 	@$(VENV) -m tests.tools.doc_pictures $(LISTED)

@@ -6,7 +6,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 
-from tests.tools import browser_outcomes, format_js, status_thresholds
+from tests.tools import browser_outcomes, editor_limits, format_js, status_thresholds
 from tests.tools.format_js import formatted, main
 from tests.tools.lint_js import exempt_files
 
@@ -45,7 +45,7 @@ def test_spaces_in_a_template_stay():
     assert formatted(source) == source
 
 
-@pytest.mark.parametrize("generator", [browser_outcomes, status_thresholds])
+@pytest.mark.parametrize("generator", [browser_outcomes, editor_limits, status_thresholds])
 def test_a_generated_module_is_current(generator):
     assert generator.MODULE.read_text(encoding="utf-8") == formatted(generator.generated()), "run `make docs`"
 

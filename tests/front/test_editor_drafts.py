@@ -2,14 +2,18 @@
 
 import gzip
 from base64 import b64decode
+from functools import reduce
+from random import Random
 
 import pytest
 from playwright.sync_api import expect
 
 from simulator.importers.proxies.edits.versions import Version
+from simulator.importers.proxies.included_files import MAX_FILES
+from simulator.importers.proxies.source import MAX_BYTES
 from tests.front.blank_page import open_blank
 from tests.front.editor_page import FILES, LOG, MAIN, EditorPage, drop
-from tests.front.module_calls import ASK
+from tests.front.module_calls import ASK, evaluate_json
 from tests.front.site import ROOT
 from tests.studies.edit.comparing import SHOP
 
@@ -18,8 +22,8 @@ pytestmark = pytest.mark.proof
 SAMPLES = ROOT / "static/distviz/editor/samples"
 SORT = """async (given) => {
   const { sortFiles } = await import("/static/distviz/editor/intake.js");
-  const { files, log, problems } = await sortFiles(given.map(([path, bytes]) => ({ path, file: new Blob([new Uint8Array(bytes)]) })));
-  return [Object.entries(files), log?.name ?? null, problems];
+  const { brought, log, problems } = await sortFiles(given.map(([path, bytes]) => ({ path, file: new Blob([new Uint8Array(bytes)]) })));
+  return [Object.entries(brought).map(([path, { text }]) => [path, text]), log?.name ?? null, problems];
 }"""
 
 
@@ -39,7 +43,25 @@ def sort_files(page, files):
 )
 def test_a_file_is_decoded(blank, encoding, comment):
     text = f"# {comment}\r\n{SHOP}"
-    assert sort_files(blank, {"a.conf": text.encode(encoding)}) == [[["a.conf", text]], None, []]
+    assert sort_files(blank, {"a.conf": text.encode(encoding)}) == [[["a.conf", "\ufeff" * (encoding == "utf-16") + text]], None, []]
+
+
+@pytest.mark.parametrize(("encoding", "text"), [("cp1252", "a; # café"), ("utf-8", "# \ufffd é\na;"), ("utf-8", "#" + "商" * 9000)])
+def test_no_character_is_lost_at_the_end_of_a_file_or_of_its_head(blank, encoding, text):
+    assert sort_files(blank, {"a.conf": text.encode(encoding)})[0] == [["a.conf", text]]
+
+
+@pytest.mark.parametrize(
+    ("count", "size", "taken"), [(MAX_FILES, 1, MAX_FILES), (MAX_FILES + 1, 1, 0), (1, MAX_BYTES, 1), (1, MAX_BYTES + 1, 0)]
+)
+def test_the_limits_are_the_importers(blank, count, size, taken):
+    script = """async ([count, size]) => {
+      const { sortFiles } = await import("/static/distviz/editor/intake.js");
+      const file = new Blob(["#".repeat(size)]);
+      const { brought } = await sortFiles(Array.from({ length: count }, (_, index) => ({ path: `${index}.conf`, file })));
+      return Object.keys(brought).length;
+    }"""
+    assert blank.evaluate(script, [count, size]) == taken
 
 
 def test_a_folder_gives_its_configuration_and_one_log(blank):
@@ -88,13 +110,30 @@ def test_a_pasted_sample_is_named_after_its_proxy(blank, sample, name, product):
 @pytest.mark.parametrize(
     ("after", "expected"),
     [
-        ("a\r\nb\r\nc", {"lines": [], "gaps": [], "count": 0}),
+        ("a\nb\nc", {"lines": [], "gaps": [], "count": 0}),
         ("x\na\nb\ny", {"lines": [1, 4], "gaps": [], "count": 2}),
         ("a\nc", {"lines": [], "gaps": [2], "count": 1}),
     ],
 )
 def test_changed_lines(blank, after, expected):
-    assert blank.evaluate(ASK, ["editor/texts.js", "compareLines", "a\nb\nc", after]) == expected
+    assert blank.evaluate(ASK, ["editor/differences.js", "compareLines", "a\nb\nc", after]) == expected
+
+
+def test_many_similar_lines_are_compared_exactly(blank):
+    before = "".join(f"location /{index} {{\n  timeout 30s;\n}}\n" for index in range(8000))
+    changes = evaluate_json(blank, f"({ASK})", ["editor/differences.js", "compareLines", before, before.replace("30s", "10s")])
+    assert changes == {"lines": list(range(2, 24_000, 3)), "gaps": [], "count": 8000}
+
+
+def test_the_changes_of_random_texts_give_the_new_one(blank):
+    rng = Random(1)
+    pairs = [["".join(rng.choices("aab\n\n", k=rng.randrange(30))) for _ in range(2)] for _ in range(500)]
+    script = """async (pairs) => {
+      const { listChanges } = await import("/static/distviz/editor/differences.js");
+      return pairs.map((pair) => listChanges(...pair));
+    }"""
+    for (text, after), changes in zip(pairs, evaluate_json(blank, script, pairs), strict=True):
+        assert reduce(lambda done, change: done[: change["from"]] + change["insert"] + done[change["to"] :], changes[::-1], text) == after
 
 
 def test_comments_are_removed_but_no_other_hash(blank):
@@ -117,6 +156,20 @@ def test_a_reload_keeps_the_edit_the_original_the_log_and_the_conditions(page, s
     assert (body["files"], body["conditions"]) == (FILES, {"traffic": {"workers": 3}})
     assert gzip.decompress(b64decode(body["log"]["content"])) == LOG
     assert editor.answer_edit() == FILES | {"nginx.conf": MAIN + "# mine"}
+
+
+def test_revert_can_be_undone_after_a_reload(page, site):
+    editor = EditorPage(page, site)
+    editor.start(FILES | {"access.log": LOG})
+    editor.append("# mine")
+    editor.press("Revert")
+    editor.wait_until_saved("Edit reverted")
+    page.reload()
+    editor.answer("open")
+    assert editor.answer_edit() == FILES
+    editor.press("Undo")
+    assert editor.answer_edit() == FILES | {"nginx.conf": MAIN + "# mine"}
+    expect(page.get_by_role("tab", name="access.log")).to_be_visible()
 
 
 def test_two_tabs_keep_their_own_edits(page, site):

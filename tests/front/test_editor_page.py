@@ -37,11 +37,21 @@ def test_pasted_text_is_the_original_and_edits_follow(page, editor):
     expect(page.locator(".cm-line.is-changed")).to_have_count(0)
 
 
-def test_an_edit_keeps_crlf_and_bom(editor):
-    text = "\ufeff" + SHOP.replace("\n", "\r\n")
-    editor.start({"a.conf": text})
+def test_the_text_is_sent_as_it_is_shown(editor):
+    editor.start({"a.conf": "\ufeff" + SHOP.replace("\n", "\r\n")})
     editor.append("gzip on;\n")
-    assert editor.answer_edit() == {"a.conf": text + "gzip on;\r\n"}
+    assert editor.answer_edit() == {"a.conf": SHOP + "gzip on;\n"}
+
+
+@pytest.mark.parametrize("way", ["type", "insert_text"])
+def test_replacing_all_text_does_not_violate_the_content_security_policy(page, editor, way):
+    editor.start({"a.conf": SHOP})
+    for text in ("upstream a {\n}", "# b\nc;"):
+        editor.text.press("Control+a")
+        getattr(page.keyboard, way)(text)
+        expect(page.locator(".cm-line.is-changed").first).to_be_visible()
+        expect(page.locator(".cm-line")).to_have_text(text.split("\n"))
+    assert page.troubles == []
 
 
 def test_the_first_readable_text_is_the_original(page, editor):
@@ -162,8 +172,8 @@ def test_the_patch_is_downloaded_without_a_question(page, editor):
     editor.append("# one\n")
     with page.expect_download() as download:
         editor.press("Download patch")
-        assert editor.answer("patch", {"patch": {"name": "a.patch", "text": "+# one\n"}})["files"]["nginx.conf"] == MAIN + "# one\n"
-    assert download.value.path().read_text() == "+# one\n"
+        assert editor.answer("patch", {"patch": {"name": "a.patch", "content": "K+k="}})["files"]["nginx.conf"] == MAIN + "# one\n"
+    assert download.value.path().read_bytes() == b"+\xe9"
 
 
 def test_chips_set_conditions_and_a_log_leaves_only_the_workers(page, editor):

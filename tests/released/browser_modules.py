@@ -19,5 +19,5 @@ def evaluate(modules: list[str], body: str, given=None, url: str = SITE):
     script = "\n".join([*imports, f"console.log(JSON.stringify(await (async (given) => {{{body}}})({json.dumps(given)})));"])
     with TemporaryDirectory() as cache:
         environment = os.environ | {"DENO_DIR": cache, "DENO_NO_UPDATE_CHECK": "1"}
-        command = [find_deno_bin(), "eval", "--no-remote", f"--location={url}", script]
-        return json.loads(subprocess.check_output(command, cwd=cache, env=environment))
+        command = [find_deno_bin(), "run", "--no-remote", "--allow-read", "--allow-env", f"--location={url}", "-"]
+        return json.loads(subprocess.check_output(command, cwd=cache, env=environment, input=script.encode()))

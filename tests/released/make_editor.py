@@ -11,8 +11,9 @@ from tests.tools import chromium
 CONDITIONS = {"objective": {"percentile": 0.99, "below_ms": 1000, "failure_share": 0.01}, "traffic": {"workers": 2}}
 SAVE_AND_DUMP = """async ([drafts, files]) => {
   const { DraftStore } = await import("/static/distviz/editor/draft_store.js");
+  const { adoptTexts } = await import("/static/distviz/editor/draft.js");
   for (const { log, ...draft } of drafts)
-    await new DraftStore().save({ ...draft, log: log && new File([files[log]], log.split("/").pop()) });
+    await new DraftStore().save({ ...adoptTexts(draft), log: log && new File([files[log]], log.split("/").pop()) });
 
   const settle = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
   const describe = async (file) => {
@@ -37,7 +38,9 @@ SAVE_AND_DUMP = """async ([drafts, files]) => {
 def make_documents() -> dict[str, dict]:
     """By their path in the copy, without `.json`."""
     config = _describe_edit(EDITS["pools"])
-    url = evaluate(["editor/link"], "return link.writeLink(given);", config, url="https://site.example/test/")
+    url = evaluate(
+        ["editor/link", "editor/draft"], "return link.writeLink(draft.adoptTexts(given));", config, url="https://site.example/test/"
+    )
     return {"browser/config-link": {"url": url, "config": config}, "browser/editor-drafts": _save_drafts()}
 
 

@@ -134,14 +134,6 @@ export class Analysis {
     this.notes.value = { list: list.map((one) => (one === failed ? pending : one)), input };
   }
 
-  /** Resolves to {name, text}; the text is empty if nothing differs. */
-  async askPatch() {
-    let found = { name: "", text: "" };
-    const files = this.#draft.files.peek();
-    await this.#ask("patch", { files }, ({ patch }) => (found = patch));
-    return found;
-  }
-
   /** Puts the texts of a remedy or a fix into the draft. */
   apply(files, label) {
     batch(() => {

@@ -5,6 +5,7 @@ import { number } from "../lib/format.js";
 import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { NumberBox } from "../lib/number_box.js";
+import { sloText } from "../lib/slo.js";
 import { t } from "../lib/text.js";
 import { describeApplication } from "../stress/application.js";
 import { describeTraffic } from "../stress/traffic.js";
@@ -64,6 +65,30 @@ export function Conditions({ workspace, row }) {
     >
       ${t("A cell passes if its requests meet this service level objective (SLO).")}
     </${Chip}>`;
+}
+
+/** Whether the chips can show and reset all of these conditions, whatever their values are. */
+export function canShowConditions({ objective = {}, traffic = {}, ...others }) {
+  const isFlat = (part) =>
+    part?.constructor === Object && Object.values(part).every((value) => Object(value) !== value);
+  return (
+    Object.keys(others).length === 0 &&
+    [objective, traffic].every(isFlat) &&
+    Object.keys(traffic).every((key) => Object.hasOwn(describeFacts(), key))
+  );
+}
+
+/** [label, value] for each condition that the user has stated. */
+export function listStated({ objective, traffic = {} }) {
+  const facts = Object.entries(traffic).map(([key, value]) => {
+    const { label, choices } = describeFacts()[key];
+    return [label, choices?.[value] ?? value];
+  });
+  return objective ? [[t("SLO"), sloText(objective)], ...facts] : facts;
+}
+
+function describeFacts() {
+  return { ...describeTraffic(), ...describeApplication() };
 }
 
 /** A guess is only the placeholder, so that it stays one until the user types a number. */

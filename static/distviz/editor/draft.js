@@ -1,16 +1,39 @@
 // What the user works on, and every way to change it. One history covers all files, so that a
 // step which changes several is undone at once.
-// A DRAFT is {base: FILES, files: FILES, log: a File or null, conditions: an EditRequest,
-// isBaseRead: the base has been read without an error, and only the user replaces it now}.
+// A DRAFT is the page's one document. What is stored, a link and a patch all derive from it:
+//   brought: {path: {text, encoding, content}}, each file as it came (intake.js). No edit changes it.
+//   base: the FILES that are compared against, and files: those on the screen.
+//   log: a File or null, and conditions: an EditRequest.
+//   isBaseRead: the base has been read without an error, and only the user replaces it now.
 
 import { batch, computed, signal } from "../lib/html.js";
-import { compareLines, listChangedPaths, mapTexts, styleLike, toPlain } from "./texts.js";
+import { compareLines } from "./differences.js";
+import { listChangedPaths, mapTexts, toPlain } from "./texts.js";
 
-export const EMPTY = { base: {}, files: {}, log: null, conditions: {}, isBaseRead: false };
+export const EMPTY = {
+  brought: {},
+  base: {},
+  files: {},
+  log: null,
+  conditions: {},
+  isBaseRead: false,
+};
 /** The tab of the log. No file has this path. */
 export const LOG_TAB = "";
 const MAX_STEPS = 300;
+const MAX_STORED_STEPS = 5;
 const TYPING_PAUSE_MS = 700;
+
+/** The DRAFT of a source that has texts but no bytes: a link, or a draft of release 0.6.0. */
+export function adoptTexts({ base, files, ...others }, encodings = new Map()) {
+  return {
+    ...EMPTY,
+    ...others,
+    brought: mapTexts(base, (text, path) => ({ text, encoding: encodings.get(path) ?? "utf-8" })),
+    base: mapTexts(base, toPlain),
+    files: mapTexts(files, toPlain),
+  };
+}
 
 export class Draft {
   state = signal(EMPTY);
@@ -28,32 +51,42 @@ export class Draft {
   /** What the latest step did, unless it was typing. */
   lastStep = signal("");
   canUndo = signal(false);
-  typedCount = 0;
-  #past = [];
+  /** Steps: {state: the DRAFT to go back or forward to, label}. */
+  #past;
   #future = [];
   #typing = null;
 
-  constructor(state = EMPTY) {
+  /** Takes a DRAFT, or what `getStored` gave. */
+  constructor({ past = [], ...state } = EMPTY) {
     this.state.value = state;
+    this.#past = past.map((step) => ({ ...step, state: { ...step.state, log: state.log } }));
+    this.canUndo.value = past.length > 0;
     this.beganEmpty = this.isEmpty.peek();
     this.tab.value = listChangedPaths(state.base, state.files)[0] ?? this.#findFirstTab();
   }
 
-  type(path, plain) {
-    const { base, files } = this.state.value;
+  /**
+   * The DRAFT with its latest steps other than typing, so that Revert can be undone after a reload.
+   * They leave out the log, which would be written again with every keystroke.
+   */
+  getStored() {
+    const past = this.#past
+      .filter(({ label }) => label)
+      .slice(-MAX_STORED_STEPS)
+      .map((step) => ({ ...step, state: { ...step.state, log: null } }));
+    return { ...this.state.peek(), past };
+  }
+
+  type(path, text) {
     const isSameStep =
       this.#typing?.path === path && performance.now() - this.#typing.at_ms < TYPING_PAUSE_MS;
-    const text = restyle(plain, base[path] ?? files[path]);
-    this.#step({ files: { ...files, [path]: text } }, "", isSameStep);
+    this.#step({ files: { ...this.files.value, [path]: text } }, "", isSameStep);
     this.#typing = { path, at_ms: performance.now() };
-    this.typedCount += 1;
   }
 
   /** texts: FILES, of some paths. label: for `lastStep`. */
   replace(texts, label) {
-    const { base, files } = this.state.value;
-    const styled = mapTexts(texts, (text, path) => restyle(text, base[path] ?? files[path]));
-    this.#step({ files: { ...files, ...styled } }, label);
+    this.#step({ files: { ...this.files.value, ...mapTexts(texts, toPlain) } }, label);
   }
 
   revert(label) {
@@ -65,14 +98,18 @@ export class Draft {
   }
 
   /** A file with a new path joins both versions. One with a known path is its edited version. */
-  add({ files: added, log }, label) {
-    const { base, files } = this.state.value;
+  add({ brought: added, log }, label) {
+    const { brought, base, files } = this.state.value;
     const paths = Object.keys(files);
-    const texts = Object.entries(added).map(([path, text]) => [matchPath(path, paths), text]);
-    const fresh = Object.fromEntries(texts.filter(([path]) => !paths.includes(path)));
+    const all = Object.entries(added).map(([path, file]) => [matchPath(path, paths), file]);
+    const fresh = all.filter(([path]) => !paths.includes(path));
+    const read = (some) => mapTexts(Object.fromEntries(some), ({ text }) => toPlain(text));
     const changes = {
-      ...(texts.length > 0 && { files: { ...files, ...Object.fromEntries(texts) } }),
-      ...(Object.keys(fresh).length > 0 && { base: { ...base, ...fresh } }),
+      ...(all.length > 0 && { files: { ...files, ...read(all) } }),
+      ...(fresh.length > 0 && {
+        brought: { ...brought, ...Object.fromEntries(fresh) },
+        base: { ...base, ...read(fresh) },
+      }),
       log: log ?? this.log.value,
     };
     if (paths.length > 0) return this.#step(changes, label);
@@ -82,8 +119,9 @@ export class Draft {
   /** path: of a file, which leaves both versions, or LOG_TAB. */
   remove(path, label) {
     const omit = ({ [path]: _removed, ...others }) => others;
-    const { base, files } = this.state.value;
-    this.#step(path === LOG_TAB ? { log: null } : { base: omit(base), files: omit(files) }, label);
+    const { brought, base, files } = this.state.value;
+    if (path === LOG_TAB) this.#step({ log: null }, label);
+    else this.#step({ brought: omit(brought), base: omit(base), files: omit(files) }, label);
   }
 
   /** For what is no step of the history. */
@@ -100,16 +138,18 @@ export class Draft {
   }
 
   #step(changes, label, isSameStep = false) {
-    if (!isSameStep) this.#past = [...this.#past.slice(1 - MAX_STEPS), this.state.value];
+    const step = { state: this.state.value, label };
+    if (!isSameStep) this.#past = [...this.#past.slice(1 - MAX_STEPS), step];
     this.#future = [];
     this.#show({ ...this.state.value, ...changes }, label);
   }
 
   #travel(from, to) {
     if (from.length === 0) return;
-    const [now, state] = [this.state.value, from.pop()];
+    const now = this.state.value;
+    const { state, label } = from.pop();
     const { isBaseRead } = state.base === now.base ? now : state;
-    to.push(now);
+    to.push({ state: now, label });
     this.#show({ ...state, conditions: now.conditions, isBaseRead });
   }
 
@@ -132,11 +172,6 @@ export class Draft {
   #findFirstTab() {
     return Object.keys(this.files.value)[0] ?? LOG_TAB;
   }
-}
-
-/** The original itself if they read the same, even if its line endings are mixed. */
-function restyle(text, original = "") {
-  return toPlain(text) === toPlain(original) ? original : styleLike(text, original);
 }
 
 /** A file that is chosen alone has lost its folder. */

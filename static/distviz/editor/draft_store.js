@@ -1,8 +1,9 @@
 // DRAFTs (draft.js) in IndexedDB. A tab remembers which one it shows. If another tab has saved
 // that one meanwhile, it saves a copy, so that neither overwrites the other.
-// A RECORD is a DRAFT without its log, and with {id, revision, logId, logName, saved_at}.
+// A RECORD is what `save` got, without its log, and with {id, revision, logId, logName, saved_at}.
 
 import { requestPersistence } from "../lib/persistent_storage.js";
+import { adoptTexts } from "./draft.js";
 
 const DATABASE = "distviz.editor";
 const TAB_KEY = "distviz.editor.draft";
@@ -26,12 +27,12 @@ export class DraftStore {
     const { drafts, logs } = await this.#begin("readonly");
     const record = await settle(drafts.get(id));
     if (!record) return null;
-    const log = record.logId ? ((await settle(logs.get(record.logId))) ?? null) : null;
-    if (log) this.#logIds.set(log, record.logId);
-    this.#place = { id, revision: record.revision };
+    const { id: _id, revision, logId, logName: _name, saved_at: _time, ...draft } = record;
+    const log = logId ? ((await settle(logs.get(logId))) ?? null) : null;
+    if (log) this.#logIds.set(log, logId);
+    this.#place = { id, revision };
     sessionStorage.setItem(TAB_KEY, id);
-    const { base, files, conditions, isBaseRead } = record;
-    return { base, files, log, conditions, isBaseRead };
+    return { ...(draft.brought ? draft : adoptTexts(draft)), log };
   }
 
   /** The next `save` adds a draft. */

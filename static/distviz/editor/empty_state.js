@@ -4,7 +4,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t, tn } from "../lib/text.js";
 import { chooseFiles, listPasted } from "./arrivals.js";
-import { compareLines } from "./texts.js";
+import { compareLines } from "./differences.js";
 
 /** samples: {name of a proxy: [{path, url}]}. isLocal: the page has no server. */
 export function EmptyState({ workspace, samples, isLocal }) {

@@ -1,14 +1,15 @@
 // The head of the page: the title, the conditions, and the ways to take the work elsewhere.
 
-import { saveText } from "../controls/file_transfer.js";
+import { saveBlob } from "../controls/file_transfer.js";
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Conditions } from "./conditions.js";
+import { askOnce } from "./connection.js";
 import { ShareDialog } from "./share_dialog.js";
 
 /** row: the selected one of the result. compare(): opens the strategies, and may reject. */
 export function Head({ workspace, row, compare, compareHint }) {
-  const { draft, analysis } = workspace.current.value;
+  const { draft } = workspace.current.value;
   const [isSharing, setSharing] = useState(false);
   const [busy, setBusy] = useState("");
   const tool = (label, work, title) => {
@@ -29,10 +30,11 @@ export function Head({ workspace, row, compare, compareHint }) {
     </button>`;
   };
   const download = async () => {
-    const { name, text } = await analysis.askPatch();
-    if (text) saveText(name, text, "text/x-diff");
-    else
-      workspace.notices.value = [t("There is no patch yet: the text is the same as the original.")];
+    const { brought, files } = draft.state.value;
+    const { patch } = await askOnce(workspace.connection, "patch", { brought, files });
+    const bytes = Uint8Array.from(atob(patch.content), (character) => character.charCodeAt(0));
+    if (bytes.length > 0) saveBlob(patch.name, new Blob([bytes], { type: "text/x-diff" }));
+    else workspace.notices.value = [t("There is no patch yet: the text is as you brought it.")];
   };
   return html`<header class="stress-head config-head">
     <h1>${t("Test a configuration")}</h1>

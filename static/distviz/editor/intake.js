@@ -2,9 +2,9 @@
 
 import { t } from "../lib/text.js";
 import { LEFT_OUT, isNamedLikeLog } from "../lib/folder.js";
+import { base64 } from "../lib/packed_json.js";
+import { MAX_BYTES, MAX_FILES } from "./limits.js";
 
-const MAX_TEXT_BYTES = 2 << 20;
-const MAX_FILES = 500;
 const HEAD_BYTES = 16 << 10;
 const NAMES_LISTED = 4;
 const ARCHIVE = /\.(zip|tar|tgz|tar\.\w+|7z|rar)$/i;
@@ -31,7 +31,7 @@ const PASTED_NAMES = [
 
 /**
  * chosen: [{path, file}]; the path of pasted text is empty.
- * Resolves to {files: FILES, log: a File or null, problems: sentences on what was left out}.
+ * Resolves to {brought: see draft.js, log: a File or null, problems: sentences on what was left out}.
  */
 export async function sortFiles(chosen) {
   const wanted = removeTopFolder(chosen).filter(({ path }) => !LEFT_OUT.test(path));
@@ -40,7 +40,7 @@ export async function sortFiles(chosen) {
     const problem = t("That is more than {count} files. Choose only the proxy's folder.", {
       count: MAX_FILES,
     });
-    return { files: {}, log: null, problems: [problem] };
+    return { brought: {}, log: null, problems: [problem] };
   }
   const all = await Promise.all(candidates.map(readFile));
   const texts = all.filter(({ kind }) => kind === "text").sort(compareTexts);
@@ -49,7 +49,7 @@ export async function sortFiles(chosen) {
   if (texts.length === 0 && !log && problems.length === 0)
     problems.push(t("None of these files is a proxy's configuration or an access log."));
   return {
-    files: Object.fromEntries(texts.map(({ path, text }) => [path, text])),
+    brought: Object.fromEntries(texts.map(({ path, kind: _kind, ...file }) => [path, file])),
     log: log ? new File([log.content], log.path.split("/").at(-1)) : null,
     problems,
   };
@@ -57,11 +57,12 @@ export async function sortFiles(chosen) {
 
 /** Resolves to the text at the start of a file, which may be gzipped. */
 export async function readHead(file) {
-  if (!(await isGzipped(file))) return decode(await file.slice(0, HEAD_BYTES).arrayBuffer());
+  const decodeHead = (content) => decode(content, { stream: true }).text; // it may end in a character
+  if (!(await isGzipped(file))) return decodeHead(await file.slice(0, HEAD_BYTES).arrayBuffer());
   const reader = file.stream().pipeThrough(new DecompressionStream("gzip")).getReader();
   const { value = new Uint8Array() } = await reader.read();
   reader.cancel().catch(() => {}); // damage further on is for the importer to report
-  return decode(value.slice(0, HEAD_BYTES));
+  return decodeHead(value.slice(0, HEAD_BYTES));
 }
 
 export async function isGzipped(file) {
@@ -95,30 +96,44 @@ async function readFile({ path, file }) {
     }
     if (head.includes("\u0000") || (await isGzipped(file))) return { path, kind: "binary" };
     if (PRIVATE_KEY.test(head) || (!path && !head.trim())) return { path, kind: "empty" };
-    if (file.size > MAX_TEXT_BYTES) return { path, kind: "large" };
-    const text = decode(await file.arrayBuffer());
-    return { path: path || PASTED_NAMES.find(([sign]) => sign.test(text))[1], kind: "text", text };
+    if (file.size > MAX_BYTES) return { path, kind: "large" };
+    const decoded = decode(await file.arrayBuffer());
+    const name = path || PASTED_NAMES.find(([sign]) => sign.test(decoded.text))[1];
+    return { path: name, kind: "text", ...decoded };
   } catch (error) {
     if (!(error instanceof DOMException || error instanceof TypeError)) throw error;
     return { path, kind: "unreadable" };
   }
 }
 
-/** UTF-16 is recognised by its BOM or its zero bytes, and invalid UTF-8 is read as a code page. */
-function decode(content) {
+/**
+ * {text, encoding, content}. UTF-16 is recognised by its BOM or its zero bytes, and invalid UTF-8 is
+ * read as a code page. Only then is there `content`, the bytes in Base64: decoders differ in the rare
+ * characters of a code page. Throws a TypeError for invalid UTF-16.
+ */
+function decode(content, options) {
   const bytes = new Uint8Array(content);
   const startsWith = (test) => bytes.length > 3 && test(...bytes.subarray(0, 4));
+  const read = (encoding) => {
+    const decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
+    return { text: decoder.decode(bytes, options), encoding };
+  };
+  const readIfValid = (encoding) => {
+    try {
+      return read(encoding);
+    } catch {
+      return null;
+    }
+  };
   if (startsWith((a, b, c, d) => (a === 0xff && b === 0xfe) || (a && !b && c && !d)))
-    return new TextDecoder("utf-16le").decode(bytes);
+    return read("utf-16le");
   if (startsWith((a, b, c, d) => (a === 0xfe && b === 0xff) || (!a && b && !c && d)))
-    return new TextDecoder("utf-16be").decode(bytes);
-  const texts = ["utf-8", "gb18030", "windows-1252"].map((encoding) =>
-    new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes),
-  );
-  // the last character of a head may be cut, and GB18030 makes one character of "é" and a letter
-  const isClean = (text, index) =>
-    !text.slice(0, -1).includes("\ufffd") && (index !== 1 || CHINESE_WORD.test(text));
-  return texts.find(isClean);
+    return read("utf-16be");
+  const unicode = readIfValid("utf-8");
+  if (unicode) return unicode;
+  const chinese = readIfValid("gb18030");
+  const isChinese = chinese && CHINESE_WORD.test(chinese.text); // "é" and a letter are valid too
+  return { ...(isChinese ? chinese : read("windows-1252")), content: base64(bytes) };
 }
 
 /** The main file or a Deployment first, then those that name servers. */

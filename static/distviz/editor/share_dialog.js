@@ -3,12 +3,11 @@
 import { copied } from "../lib/clipboard.js";
 import { html, useEffect, useMemo, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
-import { sloText } from "../lib/slo.js";
 import { t } from "../lib/text.js";
 import { Dialog } from "../stress/dialog.js";
-import { describeTraffic } from "../stress/traffic.js";
-import { pickShared, writeLink } from "./link.js";
-import { listChangedPaths, mapTexts, removeComments, toPlain } from "./texts.js";
+import { listStated } from "./conditions.js";
+import { selectShared, writeLink } from "./link.js";
+import { listChangedPaths } from "./texts.js";
 
 export function ShareDialog({ draft, close }) {
   const [hasComments, setHasComments] = useState(true);
@@ -18,7 +17,7 @@ export function ShareDialog({ draft, close }) {
   const shared = useMemo(() => selectShared(state, hasComments), [state, hasComments]);
   useEffect(() => {
     let isLatest = true;
-    writeLink(shared).then((url) => isLatest && setLink(url));
+    writeLink(state, hasComments).then((url) => isLatest && setLink(url));
     return () => (isLatest = false);
   }, [shared]);
   const toggleComments = () => {
@@ -34,7 +33,8 @@ export function ShareDialog({ draft, close }) {
         ${t("Configurations can hold passwords, tokens and internal host names. Anyone who has the link can read all of the text below.")}
       </p>
       <p>
-        ${t("The text is in the link itself, so no server stores it. The log is not included: the reader gets example traffic, and may see other numbers.")}
+        ${t("The text is in the link itself, so no server stores it. The log is not included: the reader gets example traffic, and may see other numbers.")}${" "}
+        ${t("The values of Kubernetes Secrets are replaced with placeholders.")}
       </p>
       <label class="check">
         <input type="checkbox" checked=${!hasComments} onChange=${toggleComments} />
@@ -66,12 +66,7 @@ export function ShareDialog({ draft, close }) {
   </${Dialog}>`;
 }
 
-function selectShared({ base, files, conditions }, hasComments) {
-  const prepare = (texts) => (hasComments ? texts : mapTexts(texts, removeComments));
-  return { base: prepare(base), files: prepare(files), conditions: pickShared(conditions) };
-}
-
-function Contents({ base, files, conditions: { objective, traffic = {} } }) {
+function Contents({ base, files, conditions }) {
   const changed = listChangedPaths(base, files);
   const texts = Object.keys(files).flatMap((name) =>
     changed.includes(name)
@@ -81,12 +76,8 @@ function Contents({ base, files, conditions: { objective, traffic = {} } }) {
         ]
       : [[name, files[name]]],
   );
-  const facts = [
-    ...(objective ? [[t("SLO"), sloText(objective)]] : []),
-    ...Object.entries(traffic).map(([key, value]) => [describeTraffic()[key].label, value]),
-  ];
   return html`<div class="config-shared" tabindex="0" role="region" aria-label=${t("In the link")}>
-    ${facts.map(([name, value]) => html`<p>${t("{name}: {value}", { name, value })}</p>`)}
-    ${texts.map(([title, text]) => html`<h3>${title}</h3><pre translate="no">${toPlain(text)}</pre>`)}
+    ${listStated(conditions).map(([name, value]) => html`<p>${t("{name}: {value}", { name, value })}</p>`)}
+    ${texts.map(([title, text]) => html`<h3>${title}</h3><pre translate="no">${text}</pre>`)}
   </div>`;
 }

@@ -3,9 +3,9 @@
 import * as cm from "../../vendor/codemirror.js";
 import { listBasics } from "../controls/code_basics.js";
 import { annotate, annotations } from "./annotations.js";
+import { listChanges } from "./differences.js";
 import { hangingIndent, highlighting } from "./highlighting.js";
 import { isLogText } from "./intake.js";
-import { listChanges, toPlain } from "./texts.js";
 
 const fromDraft = cm.Annotation.define();
 
@@ -26,11 +26,10 @@ export class TextEditor {
 
   /** Another path removes all annotations. */
   show(path, text) {
-    const plain = toPlain(text);
-    if (path !== this.#path) return this.#switchTo(path, plain);
+    if (path !== this.#path) return this.#switchTo(path, text);
     const shown = this.#view.state.doc.toString();
-    if (shown === plain) return;
-    const changes = listChanges(shown, plain);
+    if (shown === text) return;
+    const changes = listChanges(shown, text);
     const anchor = changes[0].from + changes[0].insert.length;
     this.#view.dispatch({
       changes,

@@ -41,7 +41,7 @@ export class Workspace {
   /** The link becomes a draft of its own. */
   async followLink() {
     const linked = await readLink();
-    if (linked) await this.startOver({ ...EMPTY, ...linked }, { isStored: false });
+    if (linked) await this.startOver(linked, { isStored: false });
     else if (!this.current.value) await this.#open(await this.#use(() => this.#store.restore()));
     const opened = t("Opened from a link, without a log. Your own drafts are under “Start over”.");
     const damaged = t("This link is damaged. Check that all of it was copied.");
@@ -69,7 +69,7 @@ export class Workspace {
   /** chosen: [{path, file}]. */
   async add(chosen) {
     const { draft } = this.current.value;
-    const { files, log, problems } = await sortFiles(chosen);
+    const { brought, log, problems } = await sortFiles(chosen);
     this.notices.value = problems;
     // Pasted text has no name, so it is not known which file it would replace.
     if (!log && chosen[0]?.path === "" && !draft.isEmpty.value) {
@@ -78,7 +78,7 @@ export class Workspace {
       ];
       return;
     }
-    if (log || Object.keys(files).length > 0) draft.add({ files, log }, t("Files added"));
+    if (log || Object.keys(brought).length > 0) draft.add({ brought, log }, t("Files added"));
   }
 
   /** sources: [{path, url}]. */
@@ -120,7 +120,7 @@ export class Workspace {
       if (saved === draft.state.peek() || draft.isEmpty.peek()) return;
       saved = draft.state.peek();
       this.#writes += 1;
-      await this.#store.save(saved).finally(() => (this.#writes -= 1));
+      await this.#store.save(draft.getStored()).finally(() => (this.#writes -= 1));
       this.isUnsaved.value = false;
     };
     this.#stopSaving = effect(() => void (draft.state.value && this.#use(save)));

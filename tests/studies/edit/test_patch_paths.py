@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from simulator.studies.edit.editor.session import Session
 from tests.studies.edit.comparing import SHOP
+from tests.studies.edit.patch_downloads import ask_patch, bring
 
 
 @pytest.mark.parametrize(
@@ -17,8 +17,6 @@ def test_files_that_came_without_folders_get_those_of_their_includes(root, folde
         "site.conf": SHOP.replace("proxy_read_timeout 10s;", f"include {root}snippets/proxy.conf;"),
         "proxy.conf": "proxy_read_timeout 10s;\n",
     }
-    session = Session()
-    list(session.answer("open", {"files": base}))
-    (reply,) = session.answer("patch", {"files": {path: f"{text}# new\n" for path, text in base.items()}})
-    paths = re.findall(r"(?m)^\+\+\+ b/(\S+)", reply["patch"]["text"])
+    patch = ask_patch({path: bring(text) for path, text in base.items()}, {path: f"{text}# new\n" for path, text in base.items()})
+    paths = re.findall(r"(?m)^\+\+\+ b/(\S+)", patch.decode())
     assert sorted(paths) == sorted(["nginx.conf", f"{folders[0]}proxy.conf", f"{folders[1]}site.conf"])

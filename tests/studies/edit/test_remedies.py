@@ -1,6 +1,5 @@
 """Notes, "Find a fix" and the patch of the editor. What they offer is judged again, by a comparison that starts from the user's text."""
 
-import subprocess
 from dataclasses import replace
 from functools import cache
 
@@ -8,7 +7,6 @@ import pytest
 
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.editor import fixing, notes, verifying
-from simulator.studies.edit.editor.patches import write_patch
 from simulator.studies.edit.editor.searching import NEXT_STEP
 from simulator.studies.edit.editor.session import Session
 from simulator.studies.edit.variants import Variant
@@ -237,33 +235,3 @@ def test_pools_without_a_harmless_fix_get_their_trade_off_and_a_next_step(search
     fix = ask(searched_pools[0], "fix")
     assert (fix["files"], fix["detail"].count(NEXT_STEP)) == (None, 1)
     assert titles and all(title.lower() in fix["detail"].lower() for title in titles)
-
-
-@pytest.mark.parametrize("command", [["git", "apply"], ["patch", "-p1", "--binary", "--batch", "-i"]])
-def test_the_patch_applies(command, tmp_path):
-    changes = {
-        "same.conf": ("a;\n", "a;\n"),
-        "sites/shop.conf": (SHOP, SHOP.replace("5s", "1s").replace("shop {", "shop {  # 备用")),
-        "windows.conf": ("\ufeffa;\r\nb;\r\n", "\ufeffc;\r\nb;\r\nd;\r\n"),
-        "gains-end.conf": ("a;\nb;", "a;\nb;\n"),
-        "loses end.conf": ("a;\nb;\n", "a;\nc;"),
-        "emptied.conf": ("a;\n", ""),
-        "new/站点 1.conf": (None, "a;"),
-        "new empty.conf": (None, ""),
-        "removed.conf": ("a;\n", None),
-        "removed-empty.conf": ("", None),
-    }
-    base, edited = ({path: texts[side] for path, texts in changes.items() if texts[side] is not None} for side in (0, 1))
-    folder = tmp_path / "files"
-    for path, text in base.items():
-        (folder / path).parent.mkdir(parents=True, exist_ok=True)
-        (folder / path).write_bytes(text.encode())
-    (tmp_path / "edit.patch").write_bytes(write_patch(base, edited).encode())
-    subprocess.run([*command, tmp_path / "edit.patch"], cwd=folder, check=True, capture_output=True, timeout=60)
-    assert {path.relative_to(folder).as_posix(): path.read_bytes().decode() for path in folder.rglob("*") if path.is_file()} == edited
-
-
-def test_the_patch_starts_from_the_base_and_needs_no_valid_text():
-    session = open_editor({"shop.conf": SHOP})
-    assert ask(session, "patch", files={"shop.conf": SHOP})["text"] == ""
-    assert ask(session, "patch", files={"shop.conf": SHOP + "half {\n"})["text"].endswith(" }\n+half {\n")

@@ -57,18 +57,15 @@ def write_diff(name: str, before: bytes, after: bytes) -> bytes:
     return write_hunks(name, old, find_changes(old, split_lines(after)), lambda _line: True)
 
 
-def write_file_diff(name: str, before: bytes | None, after: bytes | None) -> bytes:
-    """Like `write_diff`, with the header that Git needs to create or remove a file. None stands for no file."""
+def write_file_diff(name: str, before: bytes | None, after: bytes) -> bytes:
+    """Like `write_diff`, with the header that Git needs to create a file. None stands for no file."""
     if before == after:
         return b""
     old, new = (_quote(f"{side}/{name}") for side in "ab")
     header = b"diff --git %s %s\n" % tuple(b'"%s"' % path[:-1] if path.endswith(b"\t") else path for path in (old, new))
-    diff = write_diff(name, before or b"", after or b"")
+    diff = write_diff(name, before or b"", after)
     if before is None:
         return header + b"new file mode 100644\n" + (diff.replace(old, b"/dev/null", 1) or b"index 0000000..%s\n" % _EMPTY_BLOB)
-    if after is None:
-        removal = diff.replace(b"+++ " + new, b"+++ /dev/null", 1)
-        return header + b"deleted file mode 100644\n" + (removal or b"index %s..0000000\n" % _EMPTY_BLOB)
     return header + diff
 
 

@@ -1,18 +1,27 @@
-"""The patch from the base to an edit. It goes to the user who owns the text, so unlike that of a search it has its full context."""
+"""The patch from the bytes that the user brought to the text on the screen.
+
+It goes to the user who owns the text, so unlike that of a search it has its full context.
+"""
 
 import posixpath
 import re
+from base64 import b64encode
 from collections.abc import Mapping
 from fnmatch import fnmatchcase
+from io import BytesIO
 
-from simulator.engine.words import N_
-from simulator.importers.proxies.included_files import list_included_patterns
+from pydantic import Field
+
+from simulator.importers.proxies.folders import unpack_uploads
+from simulator.importers.proxies.included_files import MAX_FILES, list_included_patterns
 from simulator.importers.proxies.joined_files import split_files
 from simulator.importers.proxies.patching.hunks import write_file_diff
 from simulator.importers.proxies.source import MAIN
+from simulator.scenarios.checked import checked
+from simulator.scenarios.content import Part
 from simulator.scenarios.mistake import Mistake
-from simulator.studies.edit.baseline import Baseline
-from simulator.studies.edit.editor.bodies import read_version
+from simulator.studies.edit.editor.bodies import Path, read_version
+from simulator.studies.edit.editor.brought_files import BroughtFile, rewrite_file
 from simulator.studies.edit.editor.session import Body, Replies, Session
 
 NAME = "distviz.patch"
@@ -21,30 +30,45 @@ _ROOT = re.compile(r"^\./|^/(?:[\w.-]+/)*?(?:nginx|caddy)/(?:conf/)?")
 _PLAIN_FOLDER = re.compile(r"\w[\w.-]*(?:/\w[\w.-]*)*")
 
 
-def make_patch(session: Session, body: Body) -> Replies:
-    """body: {"files": {path: text}}, which need not be valid. Replies with {"patch"}, whose text is empty if nothing differs."""
-    if session.baseline is None:
-        raise Mistake("", N_("Open a configuration first."), status=409)
-    paths, versions = _restore_folders(session.baseline), (session.baseline.version, read_version(body))
-    base, edited = ({paths.get(path, path): text for path, text in version.texts.items()} for version in versions)
-    yield {"patch": {"name": NAME, "text": write_patch(base, edited)}}
+class Brought(Part):
+    """What `patch` has besides its files."""
+
+    brought: dict[Path, BroughtFile] = Field(max_length=MAX_FILES)
 
 
-def write_patch(base: Mapping[str, str], edited: Mapping[str, str]) -> str:
-    """For `git apply` and `patch -p1` in the folder that the paths start from. Line ends are part of the texts."""
-    old, new = ({path: text.encode(errors="replace") for path, text in texts.items()} for texts in (base, edited))
-    return b"".join(write_file_diff(path, old.get(path), new.get(path)) for path in old | new).decode(errors="replace")
+def make_patch(_session: Session, body: Body) -> Replies:
+    """body: {"brought": {path: a BroughtFile}, "files": {path: text}}. It needs no open base, and the texts need not be valid.
+
+    Replies with {"patch": {"name", "content": Base64}}. The content is empty if nothing differs.
+    """
+    brought = checked(Brought, {"brought": body.get("brought")}).brought
+    read_version({"files": {path: file.text for path, file in brought.items()}})  # the same limits hold for both sides
+    content = write_patch(brought, read_version(body).texts)
+    yield {"patch": {"name": NAME, "content": b64encode(content).decode()}}
 
 
-def _restore_folders(baseline: Baseline) -> dict[str, str]:
+def write_patch(brought: Mapping[str, BroughtFile], texts: Mapping[str, str]) -> bytes:
+    """For `git apply` and `patch -p1` in the folder that the paths start from. Raises Mistake."""
+    paths = _restore_folders(texts)
+    diffs = []
+    for path, text in texts.items():
+        before, after = rewrite_file(path, brought[path], text) if path in brought else (None, text.encode())
+        diffs.append(write_file_diff(paths.get(path, path), before, after))
+    return b"".join(diffs)
+
+
+def _restore_folders(texts: Mapping[str, str]) -> dict[str, str]:
     """Files that were chosen one by one come without their folders. The include that reads a file shows where it belongs."""
-    texts = baseline.version.texts
-    if any("/" in path for path in texts):
+    if len(texts) == 1 or any("/" in path for path in texts):
+        return {}
+    try:
+        files, _root = unpack_uploads([(path, BytesIO(text.encode())) for path, text in texts.items()])
+    except Mistake:  # none of them is the main file, from which the folders would start
         return {}
     patterns = [_ROOT.sub("", pattern) for pattern in sorted(list_included_patterns(texts.values()))]
-    main = split_files(baseline.setup.files[MAIN])
+    main = split_files(files[MAIN])
     paths = {}
-    for name in texts.keys() - {posixpath.basename(path) for path in main} if len(texts) > 1 else ():
+    for name in texts.keys() - {posixpath.basename(path) for path in main}:
         named = [pattern for pattern in patterns if posixpath.basename(pattern) == name]
         matching = named or [pattern for pattern in patterns if fnmatchcase(name, posixpath.basename(pattern))]
         folders = {posixpath.dirname(pattern) for pattern in matching}
