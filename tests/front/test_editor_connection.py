@@ -5,7 +5,7 @@ import pytest
 pytestmark = pytest.mark.proof
 
 PRELUDE = """
-const { Connection } = await import("/static/distviz/editor/connection.js");
+const { askOnce, Connection } = await import("/static/distviz/editor/connection.js");
 let [sent, isUp, handlers] = [[], true, null];
 const heard = [];
 const connection = new Connection((given) => {
@@ -93,3 +93,12 @@ def test_a_log_is_sent_only_to_a_process_that_lacks_it(run):
       ask("open", "none", null); open("again", other); open("held", other); end();
       sent = sent.filter((one) => one.body.log?.content)""")
     assert sent == ["unconfirmed", "new", "other", "again", "held"]
+
+
+@pytest.mark.parametrize("interruption", ['handlers.onState("reconnecting")', 'ask("open", "other")'], ids=["lost", "superseded"])
+def test_the_request_of_a_button_fails_when_it_cannot_be_answered(run, interruption):
+    _sent, heard = run(f"""
+      const asked = askOnce(connection, "strategies", {{ name: "button" }});
+      {interruption};
+      await asked.catch((error) => heard.push(error.name))""")
+    assert heard == ["Error"]
