@@ -1,10 +1,14 @@
-"""The status sentence of a load balancer comparison: its claim is true, and its numbers are a recount of the trace up to the cursor."""
+"""The status sentence of a comparison: its claim is true, and its numbers are a recount of the trace up to the cursor."""
 
 import re
 
 import pytest
 
+from simulator.judges.consistency.flags import flags
+from simulator.judges.consistency.history import of_rows
+from simulator.scenarios import library
 from tests.front.balancer_requests import document, latencies_of, percentile, requests_of
+from tests.front.status_cases import scenario
 from tests.front.status_line import S, lines, load, recorded
 
 pytestmark = pytest.mark.proof
@@ -88,3 +92,22 @@ def test_a_saturated_proxy_is_overloaded(compare):
     )
     assert compare(9 * S, one_core)[0]["words"].startswith("Overload: the balancer cannot keep up")
     assert compare(9 * S, one_core, four_cores)[0]["words"].startswith("“A” cannot keep up, “B” can: ")
+
+
+def test_the_cap_comparison_gives_each_lane_its_own_reason(page, site):
+    groups = "replica-0,client-0|" + ",".join(f"{role}-{number}" for role in ("replica", "client") for number in range(1, 5))
+    builtin = library.builtin()["store-cut-consistent"].document()
+    runs = []
+    for lane in builtin["compare"][::2]:
+        config = builtin["config"] | lane["config"]
+        runs.append(recorded(scenario("replicated_store", 10, config, (3, "partition", "", {"groups": groups}))))
+    operations = [[row for part in run.segments() for row in part["tables"]["operations"] if row["outcome"]] for run in runs]
+    for run, rows in zip(runs, operations, strict=True):
+        run.run["summary"]["flags"] = flags(of_rows(rows))
+    assert [{row["client"] for row in rows if row["outcome"] != "ok"} for rows in operations] == [{"client-0"}, set()]
+    load(page, site, *runs)
+    (status,) = lines(page, [8 * S])
+    assert re.fullmatch(
+        r"Degraded in “A”: operations of client-0 are rejected.*\. \w+ in “B”: a read at .* overwritten value\.", status["words"]
+    )
+    assert "partition" not in status["words"] and status["more"].startswith("In all lanes: there is a network partition.")

@@ -75,8 +75,8 @@ def test_comparison_shows_worst_lane_first(page, site):
     load(page, site, recorded(scenario("raft", 4, {"servers": 3})), recorded(CASES["no quorum"][0]))
     before, after = lines(page, [9 * S // 10, 3 * S])
     assert before["tone"] == BLUE and before["words"].startswith("All runs are healthy.")
-    assert after["tone"] == RED and after["words"].startswith("Outage in “B”: no quorum")
-    assert re.fullmatch(r"Healthy in “A”\. Successful operations so far: \d+ in “A”, \d+ in “B”\.", after["more"])
+    assert after["tone"] == RED and re.fullmatch(r"Outage in “B”: no quorum.*\. Healthy in “A”\.", after["words"])
+    assert re.fullmatch(r"Successful operations so far: \d+ in “A”, \d+ in “B”\.", after["more"])
 
 
 @pytest.mark.proof

@@ -29,17 +29,16 @@ export function named(nodes) {
 }
 
 /**
- * Combines findings into {level, tone, label, clauses, facts, words, next, remedy}. Falsy entries
- * are skipped, and the first of equally severe ones leads. Every cause is named; healthy findings
- * appear only if nothing has failed.
+ * Combines findings into {level, tone, label, clauses, facts, words, next, remedy, problems: the
+ * clauses of all symptoms, and then of all causes}. Falsy entries are skipped, and the first of
+ * equally severe ones leads. Every cause is named; healthy findings appear only if nothing has failed.
  */
 export function statusOf(findings) {
   const sorted = findings.filter(Boolean).sort((a, b) => b.level - a.level);
   const [{ level, label: own, next }] = sorted;
   const causes = sorted.filter(({ isCause }) => isCause);
-  const symptoms = sorted
-    .filter((item) => !item.isCause && item.level > HEALTHY)
-    .slice(0, MAX_FACTS - 1);
+  const problems = sorted.filter((item) => !item.isCause && item.level > HEALTHY);
+  const symptoms = problems.slice(0, MAX_FACTS - 1);
   const good =
     level > DEGRADED
       ? []
@@ -58,6 +57,7 @@ export function statusOf(findings) {
     tone: TONES[level],
     label,
     clauses,
+    problems: [...problems, ...causes].map(({ fact }) => fact),
     facts,
     words: t("{label}: {facts}.", { label, facts }),
     next,

@@ -9,6 +9,7 @@ import { latched, switched } from "../trace/progress.js";
 
 // consecutive results that change the status during playback, so that it does not flap
 const STREAK = 5;
+const LEADING_GROUPS = 2;
 const TONES = { violation: "failed", failure: "failed", warning: "unknown", ok: "ok" };
 
 /**
@@ -149,8 +150,8 @@ export function statusAt(lanes, t_ns, desk) {
 }
 
 /**
- * The status of several lanes: the worst with its facts, then the state of the others, then the
- * figures in which they differ.
+ * The status of several lanes: the problem that sets each apart, worst first, then the problems
+ * that all have, then the figures in which they differ.
  */
 export function comparisonStatus(lanes, t_ns, desk) {
   const states = lanes.map((lane) => desk.kernel.standing(lane, t_ns, desk));
@@ -162,17 +163,40 @@ export function comparisonStatus(lanes, t_ns, desk) {
   const { caveat, tone } = states.find((state) => state.caveat) ?? worst;
   if (worst.level === HEALTHY)
     return { tone, words: sentences(t("All runs are healthy."), caveat, figures) };
-  const where = (fits) => lanes.filter((_, index) => fits(states[index]));
-  const others = states.filter(({ words }) => words !== worst.words);
-  const rest = [...new Set(others.map(({ label }) => label))].map((label) =>
-    t("{label} in {lanes}.", {
-      label,
-      lanes: quoted(where((state) => others.includes(state) && state.label === label)),
-    }),
+  const shared = worst.problems.filter((problem) =>
+    states.every(({ problems }) => problems.includes(problem)),
   );
-  const first = t("{label} in {lanes}: {facts}.", {
-    ...worst,
-    lanes: others.length ? quoted(where((state) => !others.includes(state))) : t("all lanes"),
-  });
-  return { tone: worst.tone, words: first, more: sentences(...rest, figures) };
+  const facts = shared.join(t("; "));
+  if (states.every(({ problems }) => shared.includes(problems[0]))) {
+    const values = { label: worst.label, lanes: t("all lanes"), facts };
+    return { tone: worst.tone, words: t("{label} in {lanes}: {facts}.", values), more: figures };
+  }
+  const described = groupLanes(lanes, states, shared).map(describeGroup);
+  return {
+    tone: worst.tone,
+    words: sentences(...described.slice(0, LEADING_GROUPS)),
+    more: sentences(
+      ...described.slice(LEADING_GROUPS),
+      facts && t("In all lanes: {facts}.", { facts }),
+      figures,
+    ),
+  };
+}
+
+/** [{level, label, problem: their worst, unless it is `shared`, lanes}], worst first. */
+function groupLanes(lanes, states, shared) {
+  const groups = new Map();
+  for (const [index, { level, label, problems }] of states.entries()) {
+    const problem = shared.includes(problems[0]) ? undefined : problems[0];
+    const key = JSON.stringify([level, label, problem]);
+    if (!groups.has(key)) groups.set(key, { level, label, problem, lanes: [] });
+    groups.get(key).lanes.push(lanes[index]);
+  }
+  return [...groups.values()].sort((a, b) => b.level - a.level || !a.problem - !b.problem);
+}
+
+function describeGroup({ label, problem, lanes }) {
+  const values = { label, lanes: quoted(lanes), facts: problem };
+  if (problem) return t("{label} in {lanes}: {facts}.", values);
+  return t("{label} in {lanes}.", values);
 }

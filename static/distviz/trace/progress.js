@@ -6,6 +6,7 @@ import { lastSample } from "./gauges.js";
 import { upper } from "./sorted.js";
 
 const WINDOWS_S = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 21600, 86400];
+const RECENT_WINDOWS = 3;
 
 const rowsOfSegment = new WeakMap();
 const timelines = new WeakMap();
@@ -55,16 +56,36 @@ export function sampled(store, name, t_ns) {
   return found?.samples[name]?.[found.row] ?? NaN;
 }
 
-/**
- * Rows for `progressAt` from the operations of a segment for which `counts` holds.
- * A rejected compare-and-set is a response.
- */
+/** A rejected compare-and-set is a response. */
+function isServed({ f, outcome }) {
+  return outcome === "ok" || (outcome === "fail" && f === "cas");
+}
+
+/** {failing, served}: the ids of the clients, by the outcome of their latest recent operation. */
+export function splitClients(store, t_ns) {
+  const from_ns = t_ns - RECENT_WINDOWS * windowOf(store);
+  const completed = [...store.segments()]
+    .filter((segment) => segment.until_ns > from_ns && segment.from_ns <= t_ns)
+    .flatMap(({ tables }) => tables.operations ?? [])
+    .filter(
+      ({ outcome, completed_ns }) => outcome && completed_ns > from_ns && completed_ns <= t_ns,
+    )
+    .sort((a, b) => a.completed_ns - b.completed_ns);
+  const latest = new Map(completed.map((operation) => [operation.client, isServed(operation)]));
+  const clients = [...latest.keys()].sort();
+  return {
+    failing: clients.filter((client) => !latest.get(client)),
+    served: clients.filter((client) => latest.get(client)),
+  };
+}
+
+/** Rows for `progressAt` from the operations of a segment for which `counts` holds. */
 export function operationRows({ from_ns, keyframe, tables }, counts = () => true) {
   const carried = new Set(keyframe.open.filter(counts).map(({ id }) => id));
   const events = (tables.operations ?? [])
     .filter(counts)
     .flatMap(({ id, f, outcome, invoked_ns, completed_ns }) => {
-      const ok = outcome === "ok" || (outcome === "fail" && f === "cas");
+      const ok = isServed({ f, outcome });
       return [
         !carried.has(id) && [invoked_ns, 0, 0, 1],
         outcome && [completed_ns, Number(ok), Number(!ok), -1, completed_ns - invoked_ns],

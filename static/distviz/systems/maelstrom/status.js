@@ -105,6 +105,7 @@ function status(level, label, facts) {
     tone: TONES[level],
     label,
     facts,
+    problems: level > HEALTHY ? [facts] : [],
     words: t("{label}: {facts}.", { label, facts }),
     impact: label,
   };

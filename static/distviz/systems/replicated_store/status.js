@@ -1,35 +1,33 @@
-// The status line of a replicated store: two primaries, and replicas that diverge under a fault.
+// The status line of a replicated store: two primaries, and clients that a fault cuts off.
 
-import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, finding, named } from "../../lib/status.js";
-import { t, tn } from "../../lib/text.js";
+import { t } from "../../lib/text.js";
+import { splitClients } from "../../trace/progress.js";
 import { TRANSACTIONS } from "../consensus/transactions.js";
 import { anomalyFinding } from "./transaction_cards.js";
 
-/**
- * Replicas differ briefly after every write, so divergence is reported only during a
- * network partition.
- */
-export function findings({ frame: { t_ns, nodes, cut, gauges }, run, store, service, faults }) {
+/** Divergent replicas are no finding: with quorums, no client ever sees them. */
+export function findings({ frame: { t_ns, nodes }, run, store, service, faults }) {
   const primaries = actingPrimaries(nodes, t_ns, run.config);
-  const keys = gauges.divergent;
+  const hasTransactions = run.config.replication?.name === "transactions";
   return [
     primaries.length > 1 &&
       finding(FAILED, t("{nodes} are each acting as primary", { nodes: named(primaries) }), {
         label: t("Split brain"),
       }),
-    run.config.replication?.name === "transactions" && anomalyFinding({ nodes, t_ns }, store),
+    hasTransactions && anomalyFinding({ nodes, t_ns }, store),
+    !hasTransactions && faults.length > 0 && findFailingClients(store, t_ns),
     ...service,
-    cut.length > 0 &&
-      keys > 0 &&
-      finding(
-        DEGRADED,
-        tn("replicas disagree on {count} key", "replicas disagree on {count} keys", keys, {
-          count: number(keys),
-        }),
-      ),
     ...faults,
   ];
+}
+
+/** The failures of one client among many are too few for the error rate to show them. */
+function findFailingClients(store, t_ns) {
+  const { failing, served } = splitClients(store, t_ns);
+  if (failing.length === 0 || served.length === 0) return null;
+  const nodes = named(failing.map((id) => ({ id })));
+  return finding(DEGRADED, t("operations of {nodes} are rejected or time out", { nodes }));
 }
 
 /**
