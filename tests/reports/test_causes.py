@@ -255,3 +255,10 @@ def test_too_few_instances_are_a_cause_and_a_sizing_varies_them():
     scenario = INCIDENTS / "overloaded-backend.json"
     assert distviz.simulate(scenario).causes.causes[0].sentence.startswith("With 4 instances of price instead of 2: 0 %")
     assert "instances of price" in distviz.experiment(scenario, sizing={"high": 6}, seeds=5, jobs=1).verdict
+
+
+def test_a_crash_is_the_cause_of_the_few_requests_that_it_cost():
+    run = distviz.simulate(balancer(act(2, "crash", "server-0"), detection_ms=200))
+    (cause,) = run.causes.causes
+    assert 0 < run.metric("failed") <= 5 and "crash_losses" in [finding.kind for finding in run.report.findings]
+    assert (cause.before, cause.after) == (run.metric("failed"), simulate_alternative(run, cause).metric("failed"))

@@ -5,12 +5,13 @@ from dataclasses import dataclass
 from math import isfinite
 from typing import Literal, NamedTuple, cast
 
+from simulator.engine.client_measure import ClientMeasure
 from simulator.engine.words import N_
 from simulator.judges.ordering import Relation, Verdict, rank, relate
 from simulator.reports.assumptions import ADDITIONS, faults_of
 from simulator.reports.language import gettext
-from simulator.reports.measures import VIOLATION, Measured, define_late, late_limit_ms, measure_runs
-from simulator.reports.model import fields_as_json
+from simulator.reports.measures import VIOLATION, Measured, define_late, late_limit_ms, measure_runs, tabulate
+from simulator.reports.model import Column, fields_as_json
 from simulator.reports.result import Result
 from simulator.reports.run import facts_of
 from simulator.reports.sentences import counted, joined
@@ -28,6 +29,7 @@ SENTENCES = {
     Verdict.SAME: N_("{change}, it is about the same: {figure} instead of {other}."),
     Verdict.NOISY: N_("{change}, one seed shows no clear difference: {figure} instead of {other}."),
 }
+FAILED_REQUESTS = ClientMeasure("failed", (N_("{count} failed request"), N_("{count} failed requests")))
 SIMULATED = (N_("{count} alternative was simulated with the same seed."), N_("{count} alternatives were simulated with the same seed."))
 
 
@@ -127,6 +129,10 @@ def _judge(result: Result, trial: Trial) -> tuple[Cause, bool]:
     """What became of an alternative, and whether that shows a cause."""
     alternative, measures = trial.alternative, measure_runs([result, trial.result])
     relation = relate([measured.scores for measured in measures], CHANGED, RUN)
+    is_unclear = relation.verdict in (Verdict.SAME, Verdict.NOISY)
+    is_counted = is_unclear and _removes_all_failures(result, trial)
+    if is_counted:
+        measures, relation = [_count_failures(result, trial.result)], Relation(Verdict.BETTER, 0)
     shown = _choose_evidence(measures, relation)
     remaining = _find_remaining_harm(measures, shown) if shown and relation.verdict is Verdict.BETTER else None
     if shown is None:
@@ -138,7 +144,18 @@ def _judge(result: Result, trial: Trial) -> tuple[Cause, bool]:
     config = cast(Mapping[str, Json], alternative.config)
     measure = shown.measure.at if shown else ""
     cause = Cause(alternative.key, alternative.kind, alternative.title, verdict, sentence, measure, before, after, config, actions)
-    return cause, verdict is Verdict.BETTER and remaining is None
+    leaves_problem = remaining is not None or (is_counted and has_problem(trial.result))
+    return cause, verdict is Verdict.BETTER and not leaves_problem
+
+
+def _removes_all_failures(result: Result, trial: Trial) -> bool:
+    """However few they are, failures that the same requests have only with a fault are due to it. A protocol's requests would differ."""
+    return result.is_load and trial.alternative.kind == "fault" and result.totals.failed > trial.result.totals.failed == 0
+
+
+def _count_failures(*results: Result) -> Measured:
+    counts = [result.totals.failed for result in results]
+    return tabulate(FAILED_REQUESTS, Column(FAILED_REQUESTS.at, ""), counts, noise=lambda _first, _second: 0.0)
 
 
 def _choose_evidence(measures: Sequence[Measured], relation: Relation) -> Measured | None:
