@@ -97,6 +97,13 @@ def test_other_action_branches_off_the_story(page, stage):
     expect(panel.get_by_role("button", name="Back to the original story")).to_be_visible()
 
 
+def test_an_imported_branch_offers_no_way_back(page, stage):
+    stage(t_ns=2 * S, journal=[{"at_ns": S, "kind": "crash", "target": "server-1", "params": {}}])
+    panel = page.get_by_role("region", name="What is happening")
+    expect(panel.get_by_role("listitem")).to_have_count(2)
+    expect(panel.get_by_role("button", name="Back to the original story")).to_have_count(0)
+
+
 def test_the_last_beat_may_open_a_comparison(page, site, stage):
     stage(COMPARE, t_ns=2 * S)
     site.answer("/api/comparisons/", lambda _asked: told({"id": "new"}))

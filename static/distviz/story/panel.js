@@ -7,6 +7,7 @@ import { t } from "../lib/text.js";
 import { Original } from "../sharing/reader_tools.js";
 import { possible, perform } from "./call_to_action.js";
 import { NextStep } from "./next_step.js";
+import { lanesBefore } from "../stage/branching.js";
 import { Linked } from "../stage/concepts.js";
 
 export function StoryPanel({ desk, acting }) {
@@ -107,8 +108,9 @@ function opening(text) {
 function Steps({ desk, acting, story, beats, current, diverged }) {
   const turn = beats[current]?.turn;
   const last = current === beats.length - 1;
+  const hasParent = !desk.readOnly && (desk.lanes.value[0].run.parent || lanesBefore(desk));
   const next = () =>
-    last && diverged && !desk.readOnly
+    last && diverged && hasParent
       ? html`<button key="original" type="button" class="button" onClick=${() => acting.toParent()}>
           ${t("Back to the original story")}
         </button>`
