@@ -42,6 +42,11 @@ def replay(who, rows):
     return create_run(logs.scenario(log) | {"duration_s": 1, "warm_up_s": 0}, who)
 
 
+def test_an_empty_file_is_not_blamed_on_its_format(visitor):
+    refusal = visitor.post("/api/runs/import/", b"", "application/json")
+    assert (refusal.status_code, refusal.json()["field"]) == (400, "file")
+
+
 def test_streamed_export_matches_document_and_round_trips(visitor, client_of, monkeypatch):
     monkeypatch.setattr(run_document, "NUMBERS_A_PIECE", 7)
     monkeypatch.setattr(run_document, "ROWS_A_PIECE", 3)

@@ -15,7 +15,6 @@ from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.runs import creation
 from simulator.runs.runs.explanation import explained
-from simulator.runs.runs.exports import import_document
 from simulator.runs.runs.presentation import segment_payload
 from simulator.stage import run_json
 from simulator.stage.codec import version as version_of_segment, written_out
@@ -23,7 +22,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
-from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged, whole
+from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
 from simulator.web.api.schema import BINARY, STATE_FILTER, list_operation, operation
 from simulator.web.api.shared_routes import read_request
 from simulator.web.api.spooled import Spooled, SpooledJSON
@@ -63,8 +62,8 @@ class Import(Api):
         shapes.RunShape, status=201, body=OpenApiTypes.OBJECT)
     def post(self, request):
         access.needs_create(self.who)
-        if not isinstance(request.data, Spooled):  # there is no body
-            import_document(whole(request), self.who)
+        if not isinstance(request.data, Spooled):
+            raise Mistake("file", N_("The file is empty."))
         with request.data as path:
             made = Run.objects.get(pk=web_jobs.call(import_file, path, self.who))
         return Response(shown.run(made, self.who), status=201)
