@@ -10,6 +10,7 @@ from django.db import IntegrityError, transaction
 from django.utils.translation import gettext_noop as N_
 
 from simulator.web.accounts.models import Identity
+from simulator.web.accounts.name_order import order_name
 
 Claims = Mapping[str, object]
 NOT_INVITED = N_("Your organisation signed you in, but you have no account on this site. Ask its administrator to add your e-mail address.")
@@ -111,11 +112,8 @@ def _complete_address(user: User, address: str) -> None:
 
 
 def _new(claims: Claims, address: str) -> User:
-    about = {
-        "first_name": str(claims.get("given_name") or "")[:150],
-        "last_name": str(claims.get("family_name") or "")[:150],
-        "email": address,
-    }
+    first, last = order_name(str(claims.get("given_name") or ""), str(claims.get("family_name") or ""))
+    about = {"first_name": first[:150], "last_name": last[:150], "email": address}
     username = str(claims.get("preferred_username") or claims.get("upn") or claims.get("email") or claims["sub"])[:140]
     for number in range(1, 100):
         try:

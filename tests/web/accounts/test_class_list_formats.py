@@ -25,6 +25,12 @@ READ = {
     "Google Forms": (f"Timestamp,Email Address,What is your full name?\n2026/10/01,{MAIL},Max von Test", BY_MAIL),
     "a suffix before the first name": (f'name,email\n"Roe, Jr., Sam",{MAIL}', (MAIL, MAIL, "Sam", "Roe, Jr.")),
     "a total beside the user names": ("序号,学号,姓名\n1,2026,王小明\n合计,1人,", ("2026", "", "", "王小明")),
+    "a total in the column of the names": ("Name,Email,Student ID\nMax von Test,,7\nTotal,,3", ("7", "", "Max", "von Test")),
+    "an indented total": ("No,Name,Student ID\n1,Max von Test,7\n,Total students:,1", ("7", "", "Max", "von Test")),
+    "a student called Sum": ("First name,Last name,Username\nSum,Lee,slee", ("slee", "", "Sum", "Lee")),
+    "a Chinese name with a comma": ('name,username\n"张, 伟",zw', ("zw", "", "", "张伟")),
+    "a Chinese name in two columns": ("名,姓,学号\n伟,张,7", ("7", "", "", "张伟")),
+    "a Japanese name with a space": ("name,username\n山田 さくら,ys", ("ys", "", "", "山田 さくら")),
     "Blackboard": (
         '"Last Name"\t"First Name"\t"Student ID"\t"Username"\n"von Test"\t"Max"\t"7"\t"mtest"\nP\tQ\t\tp_previewuser',
         WITHOUT_MAIL,

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_noop as N_
 from simulator.rendering.spreadsheet import unguarded
 from simulator.runs import Mistake, Phrase
 from simulator.web.accounts.class_list.table import Row, read_rows
+from simulator.web.accounts.name_order import is_family_name_first, order_name
 
 MAX_PEOPLE = 5_000
 MAX_NAME_LENGTH = 150
@@ -23,7 +24,9 @@ _LINES_SHOWN = 20
 _MISSING = frozenset({"-", "--", "–", "—", "?", "n/a", "N/A", "#N/A", "#NV", "NULL", "NaN", "\\N"})
 _MISSING_ID = frozenset({"NA", "null", "nan", "None"})
 _SUMMARY = re.compile(
-    "points(?: possibles?)?|mögliche punkte|puntos posibles|满分|date|(?:class |overall )?average|total|sum|summe|gesamt|合计|总计", re.I
+    "points(?: possibles?)?|mögliche punkte|puntos posibles|满分|date|(?:class |overall )?average|平均分?"
+    "|(?:grand |sub)?totals?(?: [a-z ]+)?|sum|count|summe|(?:ins)?gesamt|anzahl|[合总共小]计|总?人数",
+    re.I,
 )
 _LAST_NAME_FIRST = re.compile(r"(?P<last>.+), ?(?! |(?:[JS]r|I+|IV)\.?$)(?P<first>[^,]+)")
 _CAPITALS_FIRST = re.compile("(?P<last>[A-ZÀ-Þ][A-ZÀ-Þ' -]+[A-ZÀ-Þ]) (?P<first>.[a-zß-ÿ].*)")  # the French "DUPONT Marie"
@@ -103,7 +106,7 @@ def _person(row: Row) -> Person | None:
     """The person in a row; None for rows such as points possible, a total or a platform's test student."""
     cells = {field: _cleaned(text) for field, text in row.cells.items()}
     login, email = ("" if (text := cells.get(field, "")) in _MISSING_ID else text for field in ("username", "email"))
-    first, last = _names(cells)
+    first, last = order_name(*_names(cells))
     username = _username(login or email)
     if _is_placeholder(username, email, f"{first} {last}".strip(), row):
         return None
@@ -124,6 +127,8 @@ def _names(cells: dict[str, str]) -> tuple[str, str]:
         return whole.removesuffix(f" {last}").removeprefix(f"{last}, "), last
     if reversed_name := _LAST_NAME_FIRST.fullmatch(whole):
         return reversed_name["first"], reversed_name["last"]
+    if is_family_name_first(whole):
+        return "", whole
     words = whole.split()
     if whole == cells.get("reversed_name"):
         return (words[1], words[0]) if len(words) == 2 else ("", whole)
@@ -157,7 +162,8 @@ def _is_placeholder(username: str, email: str, name: str, row: Row) -> bool:
     if name == "Test Student":  # Canvas
         return not username or bool(re.fullmatch("[0-9a-f]{32,40}", username))
     if len(row.cells) > 1 and _SUMMARY.fullmatch(row.label.strip(" :：")):
-        return not (username and name)  # a total may have its count in the column of the user names
+        is_named = name not in ("", _cleaned(row.label))
+        return not (username and is_named)  # a total may have its count in the column of the user names
     return not (username or name)
 
 

@@ -30,7 +30,7 @@ _MAILBOX = re.compile(rf'(?:(?:"([^"@]*+)" *|([^<@;|\t\d]*+))<)?([^\s<>"@{_SEPAR
 
 
 class Row(NamedTuple):
-    """The cells of one person by field. `label` is the row's first cell; `overlong`: it has more cells than the header."""
+    """The cells of one person by field. `label` is the row's first cell that is not blank; `overlong`: it has more cells than the header."""
 
     line: int
     cells: dict[str, str]
@@ -96,7 +96,7 @@ def _read_table(lines: list[str], start: int, separator: str, notes: list[Phrase
             columns = columns_of(cells) or columns  # several exports in one file, perhaps with their columns in another order
             continue
         by_field = {field: cells[index] if index < len(cells) else "" for field, index in columns.items()}
-        yield Row(line, by_field, cells[0], overlong=any(map(str.strip, cells[len(titles) :])))
+        yield Row(line, by_field, next(filter(str.strip, cells)), overlong=any(map(str.strip, cells[len(titles) :])))
 
 
 def _read_records(lines: list[str], start: int, separator: str) -> Iterator[tuple[int, list[str]]]:
