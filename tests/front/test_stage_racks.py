@@ -163,3 +163,11 @@ def test_picture_without_racks_finds_nodes_and_nothing_beside_them(page, site):
       return [undrawn, picture.hit(250, 25, shown), picture.hit(150, 200, shown)];
     }""")
     assert found == [None, {"node": "client-1"}, None]
+
+
+@pytest.mark.proof
+def test_a_double_click_anywhere_on_a_data_node_crashes_it(stage):
+    page, fake = stage(2)
+    x, y, width = slot_of(page, fake.files, "data_node-4")
+    page.mouse.dblclick(x + width + 2, y + 20)
+    assert fake.acts() == [{"kind": "crash", "target": "data_node-4", "params": {}}]

@@ -1,5 +1,6 @@
 // The picture of a distributed file system: data nodes in the slots of their racks, with the blocks that they hold; and how the blocks are.
 
+import { boxAt } from "../../layouts/roles.js";
 import { number, percent } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
 import { arrangeRacks, cabinetAt } from "./racks.js";
@@ -25,9 +26,8 @@ import { drawRoleCard, hasRoleCard, isSplitBrain } from "./role_card.js";
 export { adapt } from "./adapter.js";
 
 const CUTS_DRAWN = 12;
-const FEW_MESSAGES = 40;
 const NAMED_UP_TO = 10; // with more nodes, the symbols and labels of messages would crowd the bus
-const NEAR_PX = 7;
+const NEAR_PX = 4;
 const FEW_CHUNKS = 6; // per node; with more, records take room from the chunks only to show duplicates
 
 /** As the picture of any actor system; nodes that stand in no rack are cards, and where none does it is that picture. */
@@ -163,12 +163,13 @@ export class Picture extends Cards {
   /** What is at a point: as `Cards.hit`, or {node, block: its number}, or {rack: its number, nodes: ids}. */
   hit(x, y, shown, reach = 8) {
     if (!this.plan || !this.wires || !shown) return super.hit(x, y, shown, reach);
-    const few = this.couriers.buffer.count <= FEW_MESSAGES ? this.couriers.at(x, y, NEAR_PX) : null;
-    if (few !== null) return { message: few };
     const found = super.hit(x, y, shown, reach);
     if (found?.node !== undefined) return this.#within(found, x, y, shown);
     const cabinet = found?.message === undefined ? cabinetAt(this.plan.cabinets, x, y) : null;
-    return cabinet ? { rack: cabinet.rack, nodes: cabinet.places.map((place) => shown.nodes[place].id) } : found;
+    if (!cabinet) return found;
+    const near = boxAt(this.boxes, x, y, NEAR_PX); // the gap between two slots looks like a part of them
+    if (near >= 0) return { node: shown.nodes[near].id };
+    return { rack: cabinet.rack, nodes: cabinet.places.map((place) => shown.nodes[place].id) };
   }
 
   /** The block of a node's slot that lies at a point, if any. */
