@@ -65,6 +65,8 @@ def _stalls(result: Result) -> list[Stall]:
     """The outages, longest first. The rule reads only what clients got, so an action that changes none of it cannot cause one."""
 
     def is_outage(stall: Stall) -> bool:
+        if stall.get("is_idle"):
+            return False
         earlier_ns = max(NOTICEABLE_NS, USUAL_LATENCIES * stall.get("usual_ns", inf))  # what follows an outage may raise the median
         limit_ns = min(result.latency_limit_ns, earlier_ns)
         has_waited = stall["pending_ns"] >= limit_ns and (result.declared.operations == "short" or _is_stuck(result, stall))

@@ -7,7 +7,7 @@ from typing import cast
 from simulator.engine.clock import S
 from simulator.engine.cluster import Cluster
 from simulator.engine.findings import LEADERS, Findings
-from simulator.engine.metrics.timeline import START, Counts, Timeline, from_counts
+from simulator.engine.metrics.timeline import START, Counts, Stall, Timeline, from_counts
 from simulator.engine.telling import Operation
 from simulator.engine.trace import Trace
 
@@ -38,6 +38,9 @@ class ActorProbe:
         operations = [operation for operation in cluster.operations if operation.f not in IDLE_OPERATIONS]
         pending = [operation.invoked_ns for operation in operations if operation.outcome is None]
         timeline = from_counts([*_counts(operations, cluster.now_ns)], self.step_ns)
+        for stall in timeline["stalls"]:
+            if stall["ended"] and _is_idle(stall, operations):
+                stall["is_idle"] = True
         timeline["operations"], timeline["rejected"] = len(operations), sum(map(_is_rejected, operations))
         timeline["unknown"] = sum(operation.outcome == "info" for operation in operations)
         timeline["gauges"] = {name: values for name, values in self._gauges.items() if any(values)}
@@ -72,11 +75,34 @@ def _is_rejected(operation: Operation) -> bool:
     return bool(operation.f == "cas" and operation.outcome == "fail")
 
 
+def _is_served(operation: Operation) -> bool:
+    return operation.outcome == "ok" or _is_rejected(operation)
+
+
+def _is_idle(stall: Stall, operations: list[Operation]) -> bool:
+    """Whether no client that was being served failed in the stall, or waited for half of it."""
+    from_ns, until_ns = stall["from_ns"], stall["until_ns"]
+    failing: set[str] = set()
+    for operation in operations:
+        if operation.invoked_ns >= until_ns:
+            break
+        ended_ns = until_ns if operation.completed_ns is None else operation.completed_ns
+        if ended_ns <= from_ns and _is_served(operation):
+            failing.discard(operation.client)
+        elif ended_ns <= from_ns:
+            failing.add(operation.client)
+        elif operation.client not in failing:
+            waited_ns = min(ended_ns, until_ns) - max(operation.invoked_ns, from_ns)
+            if not _is_served(operation) or 2 * waited_ns >= until_ns - from_ns:
+                return False
+    return bool(failing)
+
+
 def _counts(operations: list[Operation], end_ns: int) -> Iterator[Counts]:
     changes = [(operation.invoked_ns, 0, 0, 1) for operation in operations]
     for operation in operations:
         if operation.outcome is not None:
-            is_ok = operation.outcome == "ok" or _is_rejected(operation)
+            is_ok = _is_served(operation)
             changes.append((operation.completed_ns or 0, int(is_ok), int(not is_ok), -1))
     counts = START
     yield counts

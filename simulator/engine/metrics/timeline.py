@@ -29,6 +29,7 @@ class Stall(TypedDict):
 
     last_ok_ns: when the last success before it was counted, or 0. Clients may have been idle in between.
     usual_ns: the mean latency before it, if enough requests had succeeded by then.
+    is_idle: the clients that were being served only paused; those that waited or failed were failing before.
     """
 
     from_ns: int
@@ -38,6 +39,7 @@ class Stall(TypedDict):
     ended: bool
     last_ok_ns: NotRequired[int]
     usual_ns: NotRequired[int]
+    is_idle: NotRequired[bool]
 
 
 class Backlog(TypedDict):
