@@ -52,6 +52,7 @@ def test_a_change_dims_all_results_before_any_reply(page, editor, change):
     assert list_dimmed(page) == RESULTS
     expect(page.get_by_role("button", name="Find a fix")).to_be_disabled()
     expect(page.get_by_role("button", name="Apply")).to_be_disabled()
+    expect(page.locator(".config-chip [data-outdated]")).to_have_count(0 if change is type_comment else 2)
     if change is not type_comment:
         editor.answer("open")
     editor.answer("edit", {"result": compute_result()}, is_finished=False)
@@ -71,7 +72,7 @@ def test_without_a_connection_the_results_follow_the_text_and_buttons_say_why_th
     assert list_dimmed(page) == RESULTS
     expect(page.locator(".cm-line.is-grey")).to_have_count(0)
     expect(page.locator(".edit-status.is-stopped")).to_contain_text("no connection")
-    for name in ("Compare strategies",):
+    for name in ("Download patch", "Compare strategies"):
         editor.press(name)
         expect(page.locator(".config-notices")).to_contain_text("could not be reached")
         editor.press("Close")

@@ -5,11 +5,13 @@ import { number } from "../lib/format.js";
 import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { NumberBox } from "../lib/number_box.js";
+import { markOutdated } from "../lib/outdated.js";
 import { sloText } from "../lib/slo.js";
 import { t } from "../lib/text.js";
 import { describeApplication } from "../stress/application.js";
 import { describeTraffic } from "../stress/traffic.js";
 import { chooseFiles } from "./arrivals.js";
+import { isSameBaseline } from "./inputs.js";
 
 /** row: the selected one of the result, if there is one yet. */
 export function Conditions({ workspace, row }) {
@@ -31,8 +33,11 @@ export function Conditions({ workspace, row }) {
   const application = analysis.result.value?.application;
   const hasLog = Boolean(draft.log.value) && !analysis.logError.value;
   const addLog = () => chooseFiles((chosen) => workspace.add(chosen));
+  // Two labels come from the result, but an edit of the text cannot change them.
+  const isOutdated = row && !isSameBaseline(analysis.result.value.input, draft.state.value);
   return html`<${Chip}
       label=${row?.traffic ?? t("Traffic")}
+      isOutdated=${isOutdated}
       fields=${listTrafficFields(analysis.result.value?.inputs ?? [], conditions.traffic, hasLog)}
       submit=${state(describeTraffic())}
       canReset=${isStated(describeTraffic())}
@@ -59,6 +64,7 @@ export function Conditions({ workspace, row }) {
     }
     <${Chip}
       label=${row?.slo.text ?? t("SLO")}
+      isOutdated=${isOutdated}
       fields=${listSloFields(conditions.objective ?? row?.slo.objective ?? {})}
       submit=${(values) => set("objective", values && toObjective(values))}
       canReset=${Boolean(conditions.objective)}
@@ -135,7 +141,7 @@ function toObjective({ percent, below_ms }) {
 }
 
 /** submit(values by key, or null for the defaults). */
-function Chip({ label, fields, submit, canReset, children }) {
+function Chip({ label, isOutdated, fields, submit, canReset, children }) {
   const [isOpen, setOpen] = useState(false);
   const chip = useRef(null);
   useLayoutEffect(() => {
@@ -157,7 +163,7 @@ function Chip({ label, fields, submit, canReset, children }) {
   };
   return html`<div class="config-chip" ref=${chip} onKeyDown=${({ key }) => key === "Escape" && close()}>
     <button type="button" class="stress-slo" aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>
-      ${label}${icon("pencil")}
+      <span ...${markOutdated(isOutdated)}>${label}</span>${icon("pencil")}
     </button>
     ${isOpen && html`<${ChipForm} ...${{ label, fields, finish, canReset, children }} />`}
   </div>`;

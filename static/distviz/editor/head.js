@@ -11,19 +11,19 @@ import { ShareDialog } from "./share_dialog.js";
 export function Head({ workspace, row, compare, compareHint }) {
   const { draft } = workspace.current.value;
   const [isSharing, setSharing] = useState(false);
-  const [busy, setBusy] = useState("");
+  const [isBusy, setBusy] = useState(false);
   const tool = (label, work, title) => {
     const click = async () => {
-      if (busy) return;
-      setBusy(label);
+      if (isBusy) return;
+      setBusy(true);
       await workspace.attempt(work);
-      setBusy("");
+      setBusy(false);
     };
     return html`<button
       type="button"
       class="button"
       title=${title}
-      aria-disabled=${busy === label}
+      aria-disabled=${isBusy}
       onClick=${click}
     >
       ${label}
