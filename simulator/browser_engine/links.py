@@ -25,7 +25,7 @@ from simulator.scenarios.document import MAX_SEED, ScenarioDocument, bare, parse
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.proxy_names import drop_names
+from simulator.scenarios.proxy_names import anonymise
 from simulator.stage.data import JsonObject
 
 MAX_ACTIONS = 200
@@ -133,7 +133,7 @@ class Link(Part):
 
 def link_to(document: ScenarioDocument, seed: int | None = None, scenario: str | None = None) -> Link:
     """The link to a run of `document`. It holds only what differs from `scenario`, by default the built-in one with the same title."""
-    raw = drop_names(document.document())  # a link is made to be passed on
+    raw = anonymise(document.document())  # a link is made to be passed on
     scenario = scenario or next((key for key, title in _titles(document.system).items() if title == raw["title"]), None)
     changes = changes_between(builtin(scenario).document() if scenario else {}, raw)
     seed = document.seed if seed is None else seed

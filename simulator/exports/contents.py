@@ -9,7 +9,9 @@ from simulator.exports.tables import compact_json
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.play import Playing
+from simulator.scenarios.server_names import label_servers
 from simulator.stage.data import JsonObject, RunData
+from simulator.stage.run_names import read_named
 
 Prepare = Callable[[], Playing]
 """Gives a new execution of the run, because its segments may hold only a sample."""
@@ -24,9 +26,14 @@ class Column(Protocol):
 
 
 def requests(run: RunData, prepare: Prepare) -> Iterator[JsonObject]:
-    """Every request to a load balancer."""
+    """Every request to a load balancer. If the scenario has the user's names for its servers, the last column is `server_name`."""
     _require(run, "traffic", N_("Individual requests can be exported after the run has finished."))
-    yield from _rows(prepare().columns("requests"))
+    rows, named = _rows(prepare().columns("requests")), read_named(run.document)
+    if named is None:
+        yield from rows
+        return
+    names = label_servers([named])
+    yield from (row | {"server_name": names.get(str(row["server"]))} for row in rows)
 
 
 def messages(run: RunData, prepare: Prepare) -> Iterator[JsonObject]:

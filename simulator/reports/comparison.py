@@ -19,6 +19,7 @@ from simulator.reports.replayed_log import describe_refusal, has_no_prediction, 
 from simulator.reports.result import Result
 from simulator.reports.run import basis, warnings_of
 from simulator.reports.sentences import by_lanes, capitalised, joined, listed
+from simulator.reports.server_names import rename_servers
 from simulator.reports.tables import totals_table
 from simulator.reports.units import interval
 from simulator.scenarios.mistake import Phrase
@@ -59,7 +60,7 @@ def comparison_report(results: Mapping[str, Result] | Lanes) -> Report:
         assumptions.marks(faults),
         late_ms,
     )
-    return with_log_verdict(report, lanes.results, claims)
+    return rename_servers(with_log_verdict(report, lanes.results, claims), *(result.document for result in lanes.results))
 
 
 def _shared_assumptions(results: Sequence[Result]) -> tuple[list[str], list[assumptions.Fault]]:

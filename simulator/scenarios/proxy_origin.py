@@ -12,6 +12,11 @@ MAX_FINDINGS = 300
 MAX_WORDS = 40
 MAX_WORD = 200
 
+NAME = "<name>"
+"""Stands for a name of the user's in a directive."""
+LABEL = "patch.label"
+"""The key of the directives that name the objects and containers of Kubernetes manifests."""
+
 ProxyKey = Literal["nginx", "haproxy", "envoy", "caddy", "traefik"]
 ProductKey = Literal[ProxyKey, "kubernetes"]
 PROXY_NAMES = {"nginx": "NGINX", "haproxy": "HAProxy", "envoy": "Envoy", "caddy": "Caddy", "traefik": "Traefik"}

@@ -1,5 +1,6 @@
 """Finds the user's name for each simulated server, also after the scenario's servers were changed."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import cast
 
@@ -19,6 +20,24 @@ def name_server(document: ScenarioDocument, index: int) -> str:
     return name_servers(document).get(index, f"server-{index}")
 
 
+def label_servers(lanes: Sequence[ScenarioDocument]) -> dict[str, str]:
+    """What each id with a name is called in a text about all of these runs. If it is another server in some of them, it has both names."""
+    named = [name_servers(document) for document in lanes]
+    if not any(named):
+        return {}
+    ids = [{index: f"server-{index}" for index in range(count_servers(document))} for document in lanes]
+    labels = [unnamed | names for unnamed, names in zip(ids, named, strict=True)]
+    return {
+        f"server-{index}": " / ".join(dict.fromkeys(lane[index] for lane in labels if index in lane))
+        for index in sorted({index for names in named for index in names})
+    }
+
+
+def count_servers(document: ScenarioDocument) -> int:
+    """How many a load balancer's run begins with."""
+    return sum(cast(int, group["count"]) for group in _read_groups(document.config))
+
+
 def name_servers(document: ScenarioDocument) -> dict[int, str]:
     """By index. A new server has no name, nor has one that could be any of several in the file. Pods are numbered."""
     if document.system == "load_balancer" and document.config.get("deployment"):
@@ -29,8 +48,18 @@ def name_servers(document: ScenarioDocument) -> dict[int, str]:
     in_file, simulated = _read_groups(origin.options), _read_groups(document.config)
     if document.recordings() and _is_pairing_guessed(origin, in_file):
         return {}
-    names = origin.names.servers
+    names = _number_repeats(origin.names.servers)
     return {index: names[place] for place, index in _pair(in_file, simulated) if place < len(names)}
+
+
+def _number_repeats(names: Sequence[str]) -> list[str]:
+    """A file may list one address several times."""
+    seen: Counter[str] = Counter()
+    distinct = []
+    for name in names:
+        seen[name] += 1
+        distinct.append(name if seen[name] == 1 else f"{name} ({seen[name]})")
+    return distinct
 
 
 def _read_groups(options: Mapping[str, object]) -> list[Group]:

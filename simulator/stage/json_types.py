@@ -29,6 +29,13 @@ class Ownership(TypedDict):
     visibility: str
 
 
+class NamesJson(TypedDict):
+    """`servers` has an entry for each server with which the run begins, in the order of their ids. None: it has no name."""
+
+    pool: str
+    servers: list[str | None]
+
+
 class RunJson(Ownership):
     """A RUN."""
 
@@ -41,6 +48,7 @@ class RunJson(Ownership):
     outdated: bool  # it was computed by another version of the engine
     lane_title: str
     lane_label: NotRequired[str]  # the title to show, if it differs
+    names: NotRequired[NamesJson]  # the user's own, for a viewer who may see them
     scenario: NotRequired[str | None]
 
 

@@ -8,12 +8,14 @@ from simulator.engine.measure import OF_SYSTEM, compared
 from simulator.engine.system import find_system
 from simulator.reports.declared import unpromised
 from simulator.reports.language import get_language, gettext
+from simulator.reports.server_names import rename_servers
 from simulator.advice.imported import calibration_of, import_rows, import_warnings
 from simulator.advice.warnings import lane_warnings, reading_warnings
 from simulator.custom_systems.folder import engine_of
 from simulator.stage.data import ComparisonData, RunData
 from simulator.stage.lane_titles import lane_title
 from simulator.stage.limit_note import limit_note
+from simulator.stage.run_names import name_changes, names_json, read_named
 from simulator.stage.run_reports import TIMELINE, corrections
 from simulator.stage.systems import chosen_of, nodes_of, system, with_validation
 from simulator.rendering.told import in_language, said, told, told_each, told_summary
@@ -29,6 +31,8 @@ CHANGE = "change"
 def run_json(run: RunData) -> dict:
     """A RUN, as REST, sockets and page data have it."""
     facts, label = find_system(run.document["system"]), lane_title(run.lane_title, run.document["config"])
+    named = read_named(run.document)
+    label = rename_servers(label, named) if named else label
     unchecked = sorted(unpromised(run.document["system"], run.document["config"], run.summary or {}))
     return {
         "id": str(run.id), "state": run.state, "compiled": None, "unattended": False,
@@ -42,9 +46,9 @@ def run_json(run: RunData) -> dict:
         "nodes": nodes_of(run.document), "chosen": told_each(chosen_of(run.document)),
         "comparison": run.comparison_id and str(run.comparison_id), "lane": run.lane,
         "lane_title": run.lane_title, **({"lane_label": label} if label != run.lane_title else {}),
-        "digest": run.digest or None, "summary": summary(run), "error": told(run.error) or None,
+        "digest": run.digest or None, "summary": name_changes(summary(run), named), "error": told(run.error) or None,
         "engine_version": run.engine_version, "outdated": run.engine_version != engine_of(run.document), "older": older(run), "change": change(run),
-        **({"unpromised": unchecked} if unchecked else {}),
+        **({"unpromised": unchecked} if unchecked else {}), **({"names": names_json(named)} if named else {}),
         **NOBODYS, "recorded": facts is not None and facts.replays_program, "created": run.created.isoformat(),
     }
 

@@ -9,10 +9,10 @@ from simulator.reports.model import Report
 from simulator.reports.result import Result
 from simulator.reports.run import corrected_sentences, has_episode, run_report
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.proxy_names import drop_names
 from simulator.scenarios.stored_documents import parse_stored
 from simulator.stage.data import RunData
 from simulator.stage.json_types import RunJson, StageSummary
+from simulator.stage.lane_titles import lane_title
 
 TIMELINE = "timeline"
 """The key under which a stored summary has its timeline. Earlier releases stored none."""
@@ -23,7 +23,7 @@ def result_of(run: RunData, summary: StageSummary | None) -> Result | None:
     if not (summary and run.summary and "events" in summary):
         return None
     try:
-        document = parse_stored(drop_names(run.document))
+        document = parse_stored(dict(run.document))
     except Mistake:
         return None
     journal = [Action(**action) for action in run.journal]  # type: ignore[arg-type]
@@ -45,7 +45,7 @@ def lanes_of(runs: Sequence[RunData], shown: Sequence[RunJson]) -> Lanes | None:
     ended = [result for result in results if result]
     if len(ended) < len(runs):
         return None
-    return Lanes([seen.get("lane_label", seen["lane_title"]) for seen in shown], ended)
+    return Lanes([lane_title(seen["lane_title"], seen["config"]) for seen in shown], ended)
 
 
 def report_of(runs: Sequence[RunData], shown: Sequence[RunJson]) -> Report | None:

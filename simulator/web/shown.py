@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 
 from simulator.runs import Mistake, access, shelf
 from simulator.runs.privacy import redaction
-from simulator.runs.privacy.proxy_names import copy_document
+from simulator.runs.privacy.proxy_names import copy_document, show_to
 from simulator.runs.recordings.storage import described, endpoints_of, traffic_of
 from simulator.runs.recordings.uploads import preview_recording
 from simulator.runs.runs.presentation import run_json, segment_payload
@@ -26,6 +26,7 @@ from simulator.runs.runs import timelines
 from simulator.runs.runs.presentation import ownership
 from simulator.stage.page_data import Viewer
 from simulator.stage.run_json import comparison_json, system_json
+from simulator.stage.run_reports import report_of
 from simulator.rendering.words import translated
 
 
@@ -179,7 +180,8 @@ class Visitor(Viewer):
 
     def stored_report(self, rows: Sequence[Run]) -> dict | None:
         """The report from what is stored. `report` first simulates a run of an earlier release again, which may take minutes."""
-        return super().report(rows)
+        report = report_of([show_to(row, self.who) for row in rows], [self.run(row) for row in rows])
+        return report.document() if report else None
 
     def redact(self, value, item):
         """See Viewer."""

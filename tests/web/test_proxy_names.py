@@ -1,5 +1,7 @@
-"""Only the owner sees the names of a proxy's pools, servers and routes, and nothing but the document stores them."""
+"""The owner sees the names of a proxy's pools, servers and routes in all results, and nobody else does."""
 
+import asyncio
+import csv
 import json
 import re
 
@@ -9,14 +11,19 @@ from django.urls import URLResolver, get_resolver
 
 from simulator.browser_engine.links import decoded, link_to
 from simulator.runs.access import Who
-from simulator.runs.models import Comparison, Experiment, Run, Scenario
+from simulator.runs.models import Comparison, Experiment, Recording, Run, Scenario
+from simulator.runs.my_work.models import WorkItem
 from simulator.runs.privacy.redaction import redacted_document
+from simulator.runs.runs import interactive
 from simulator.runs.runs.worker import execute
 from simulator.scenarios.document import parse
-from tests.importers.proxies.named_files import FILES, MARKER, load
+from tests.importers.proxies.named_files import MARKER, PRODUCTS, load
 from tests.web import fixes, stress
 from tests.web.conftest import who_of
 from tests.web.html_files import unpacked
+from tests.web.proxy_files import NGINX, access_log
+from tests.web.proxy_uploads import LOG, created, file
+from tests.web.socket_viewer import watch_run
 from tests.web.stress import post
 
 pytestmark = pytest.mark.django_db
@@ -26,6 +33,11 @@ QUICK = {"tests": ["none", "crash"], "seeds": 2, "fault_s": 3}
 CRASH = {"at_ns": 0, "action": {"kind": "crash", "target": "server-0"}}
 CRAWLED = "nginx"
 """The proofs request every route for this product, and the soak for all."""
+FOR_PROGRAMS = ("id", "key", "evidence", "actions", "document", "config", "replications")
+_ID = re.compile(r".{0,40}server-[0-9].{0,20}")
+_FOUND = re.compile(rf".{{0,60}}{MARKER}.{{0,20}}")
+_HOST = re.compile(rf"{MARKER}[0-9.]|/{MARKER}-(?:api|export)/")
+_CODE = re.compile(r"<pre.*?</pre>", re.S)
 _PARAMETER = re.compile(r"<(?:uuid:\w+|slug:key)>")
 
 
@@ -78,54 +90,122 @@ def read_body(response):
 
 
 def save(owner, product, tmp_path):
-    return create(owner, "/api/scenarios/", {"document": load(product, tmp_path).document() | {"duration_s": 12}})["key"]
+    """With a crash that outlasts the run, and a slow server."""
+    slow = {"at_ns": 2 * 10**9, "kind": "slow", "target": "server-2", "params": {"factor": 50}}
+    actions = [{"at_ns": 10**9, "kind": "crash", "target": "server-1"}, slow]
+    document = load(product, tmp_path).document() | {"duration_s": 12, "warm_up_s": 0, "actions": actions}
+    return create(owner, "/api/scenarios/", {"document": document})["key"]
 
 
 def assert_only_documents_store_names():
+    """Results may quote the words of the stored directives, such as `upstream zebra_shop`, but no host name or path."""
     for model in apps.get_app_config("runs").get_models():
-        for row in model.objects.values():
-            assert [field for field, value in row.items() if field != "document" and MARKER in str(value)] == [], model
+        rows = () if model is WorkItem else model.objects.values()  # only the owner has its rows of My work
+        assert [field for row in rows for field, value in row.items() if field != "document" and _HOST.search(str(value))] == [], model
 
 
-@pytest.mark.proof
-@pytest.mark.parametrize("product", [product for product in FILES if product != CRAWLED])
-def test_a_stranger_sees_no_names_in_a_scenario_or_its_results(product, owner, stranger, tmp_path):
+def list_texts(value, key=""):
+    """The strings in JSON that are for people."""
+    if isinstance(value, dict):
+        return [text for name, inner in value.items() if name not in FOR_PROGRAMS for text in list_texts(inner, name)]
+    if isinstance(value, list):
+        return [text for item in value for text in list_texts(item, key)]
+    return [value] if isinstance(value, str) else []
+
+
+def assert_named(product, shown):
+    """shown: by address, the texts that mention a server."""
+    name = "pod-" if product == "kubernetes" else MARKER
+    assert {address: _ID.findall(text) for address, text in shown.items() if _ID.search(text)} == {}
+    assert [address for address, text in shown.items() if name not in text] == []
+
+
+def make_work(owner, product, tmp_path):
+    """The key of a scenario, and the ids of a run, a comparison and a stress test of it."""
     key = save(owner, product, tmp_path)
     run = create(owner, "/api/runs/", {"scenario": key})["id"]
-    execute(run, "test")
-    study = stress.compute(owner, {"scenario": key, **QUICK})
-    share_all()
-    tested = f"{stress.STRESS_TESTS}{study['id']}/"
-    for address in (f"/api/scenarios/{key}/", f"/api/runs/{run}/", f"/api/runs/{run}/document.json", tested, f"{tested}results.csv"):
-        response = stranger.get(address)
-        assert response.status_code == 200 and MARKER not in read_body(response), address
-    assert MARKER in json.dumps(study["stress"])
-    assert_only_documents_store_names()
-
-
-@pytest.mark.proof
-@pytest.mark.soak_except(CRAWLED)
-@pytest.mark.parametrize("product", FILES)
-def test_no_route_shows_names_to_a_stranger(product, owner, stranger, tmp_path):
-    key = save(owner, product, tmp_path)
-    run = create(owner, "/api/runs/", {"scenario": key})["id"]
-    comparison = create(owner, "/api/comparisons/", {"scenario": key, "lanes": LANES})["id"]
+    first, *others = Run.objects.get().document["config"]["servers"]
+    larger = {"title": "larger", "config": {"servers": [first | {"count": first["count"] + 1}, *others]}}
+    comparison = create(owner, "/api/comparisons/", {"scenario": key, "lanes": [LANES[1], larger]})["id"]
     for row in Run.objects.all():
         execute(row.pk, "test")
-    studies = [
-        stress.compute(owner, {"scenario": key, **QUICK}),
-        stress.compute(owner, {"run": create(owner, "/api/runs/", {"document": load(product, tmp_path, 0).document()})["id"], **QUICK}),
-        create(owner, "/api/experiments/", {"scenario": key, "axes": [{"path": "timeout_ms", "values": [500]}], "seeds": 2}),
-        *([fixes.compute(owner, {"scenario": key, **QUICK})] if product == "nginx" else []),
-    ]
-    while stress.take_step(studies[2]):
-        pass
+    return key, run, comparison, stress.compute(owner, {"scenario": key, **QUICK})["id"]
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("product", PRODUCTS)
+def test_only_the_owner_sees_names_in_a_scenario_and_its_results(product, owner, stranger, tmp_path):
+    key, run, comparison, study = make_work(owner, product, tmp_path)
     share_all()
-    keys = [("scenario", key), ("run", run), ("comparison", comparison), *(("like", study["id"]) for study in studies)]
-    shown = {address: read_body(response) for address in list_addresses(keys) if (response := stranger.get(address)).status_code != 404}
-    assert len(shown) > 50 and [address for address, text in shown.items() if MARKER in text] == []
-    assert MARKER in json.dumps(stress.fetch(owner, studies[0])["stress"]) and MARKER in unpacked(owner.get(f"/api/scenarios/{key}/"))
+    ran, compared, tested = f"/api/runs/{run}/", f"/api/comparisons/{comparison}/", f"{stress.STRESS_TESTS}{study}/"
+    files = [f"{ran}document.json", f"{ran}requests.csv", f"{tested}results.csv", f"{tested}report.html"]
+    for address in (f"/api/scenarios/{key}/", ran, f"{ran}report/", compared, f"{compared}report/", tested, *files):
+        own, shared = owner.get(address), stranger.get(address)
+        assert shared.status_code == 200 and MARKER not in read_body(shared), address
+        assert re.search(f"{MARKER}|pod-1" if product == "kubernetes" else MARKER, read_body(own)), address
+    assert_named(product, {ran: " ".join(list_texts(owner.get(f"{ran}report/").json()))})
+    assert MARKER not in read_body(owner.get(f"/embed/runs/{run}/")) + read_body(owner.get(f"{ran}file.html"))
     assert_only_documents_store_names()
+
+
+@pytest.mark.proof
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.soak_except(CRAWLED)
+@pytest.mark.parametrize("product", PRODUCTS)
+def test_no_route_shows_names_to_a_stranger(product, owner, stranger, tmp_path):
+    key, run, comparison, tested = make_work(owner, product, tmp_path)
+    axes = [{"path": "actions.0.at_s", "values": [1, 2]}]
+    grid = create(owner, "/api/experiments/", {"scenario": key, "axes": axes, "seeds": 2, "warm_up_s": 0})
+    repeats = create(owner, "/api/repeats/", {"run": run})
+    for study in (grid, repeats):
+        while stress.take_step(study):
+            pass
+    pool = create(owner, "/api/runs/", {"document": load(product, tmp_path, 0).document()})["id"]
+    fix = fixes.compute(owner, {"run": pool, **QUICK})["id"]
+    share_all()
+    studies = [tested, fix, grid["id"], repeats["id"]]
+    keys = [("scenario", key), ("run", run), ("comparison", comparison), *(("like", study) for study in studies)]
+    reports = [f"/api/runs/{run}/report/", f"/api/runs/{run}/causes/", f"/api/repeats/{repeats['id']}/", f"/api/fixes/{fix}/"]
+    reports += [f"/api/experiments/{grid['id']}/", f"/api/stress-tests/{tested}/"]
+    own = {address: " ".join(list_texts(owner.get(address).json())) for address in reports}  # first, to fill the shared caches
+    pages = [f"/api/experiments/{grid['id']}/", f"/api/stress-tests/{tested}/", f"/api/fixes/{fix}/"]
+    own |= {f"{page}report.html": _CODE.sub("", read_body(owner.get(f"{page}report.html"))) for page in pages}
+    assert_named(product, own)
+    shown = {address: read_body(response) for address in list_addresses(keys) if (response := stranger.get(address)).status_code != 404}
+    assert len(shown) > 50 and {address: _FOUND.findall(text)[:3] for address, text in shown.items() if MARKER in text} == {}
+    assert MARKER not in json.dumps(asyncio.run(watch_run(stranger, Run.objects.get(pk=run))))
+    assert MARKER not in json.dumps(interactive.run_data(Run.objects.get(pk=run)).__dict__, default=str)
+    assert_only_documents_store_names()
+
+
+@pytest.mark.slow
+def test_a_stranger_sees_no_name_of_a_file_or_of_a_pool_with_a_log(owner, stranger):
+    site = NGINX[NGINX.index("    upstream") : NGINX.rindex("}")].replace("shop", MARKER) + "proxy_cache pages;"
+    files = [file("events {}\nhttp { include conf.d/*.conf; }"), file(site, f"{MARKER}.conf")]
+    imported = created(owner.post(LOG, {"file": file(access_log(300), "access.log"), "proxy_config": files}))
+    comparison = create(owner, "/api/comparisons/", {"scenario": imported["scenario"], "lanes": LANES})["id"]
+    for row in Run.objects.all():
+        execute(row.pk, "test")
+    share_all()
+    Recording.objects.update(visibility="public")
+    compared = f"/api/comparisons/{comparison}/"
+    assert {edit["file"] for choice in owner.get(compared).json()["changes"] for edit in choice["edits"]} == {f"{MARKER}.conf"}
+    addresses = [compared, f"{compared}report/", f"/api/recordings/{imported['key']}/", f"/api/scenarios/{imported['scenario']}/"]
+    for address in (*addresses, f"/api/runs/{Run.objects.first().pk}/document.json", "/api/scenarios/"):
+        response = stranger.get(address)
+        assert response.status_code == 200 and _FOUND.findall(read_body(response)) == [], address
+
+
+@pytest.mark.slow
+def test_the_requests_keep_their_ids_and_gain_names_as_text(owner, tmp_path):
+    document = load("nginx", tmp_path, 0).document() | {"duration_s": 2, "warm_up_s": 0}
+    document["proxy"]["names"]["servers"] = ["=1+1", "server-0", "server-0"]
+    document["actions"] = [{"at_ns": 10**9, "kind": "add_server"}]
+    run = create(owner, "/api/runs/", {"document": document})["id"]
+    execute(run, "test")
+    rows = csv.DictReader(read_body(owner.get(f"/api/runs/{run}/requests.csv")).splitlines())
+    names = {"server-0": "'=1+1", "server-1": "server-0", "server-2": "server-0 (2)", "server-3": ""}
+    assert {row["server"]: row["server_name"] for row in rows if row["server"]} == names
 
 
 @pytest.mark.slow
@@ -157,7 +237,7 @@ def test_a_strangers_copies_have_no_names(owner, stranger, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("product", FILES)
+@pytest.mark.parametrize("product", PRODUCTS)
 def test_a_link_has_no_names(product, tmp_path):
     document = load(product, tmp_path)
     linked = decoded(link_to(document).encoded()).document()

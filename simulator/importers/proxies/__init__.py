@@ -16,6 +16,7 @@ A ProxySetup holds the user's own lines and addresses, so only its redacted `ori
 """
 
 from simulator.importers.proxies.changes import lines_to_change
+from simulator.importers.proxies.example_names import enter_names
 from simulator.importers.proxies.folders import read_folder, unpack_uploads
 from simulator.importers.proxies.logged_routes import check_routes
 from simulator.importers.proxies.products import PRODUCTS
@@ -34,6 +35,7 @@ __all__ = [
     "Report",
     "apply",
     "check_routes",
+    "enter_names",
     "lines_to_change",
     "parse_files",
     "product_of",

@@ -279,14 +279,8 @@ def _reminders(plan: Plan, goal: Goal, has_file: bool) -> list[Phrase]:
     if any(step.directive.words[0] == "server-template" for step in changed):
         notes.append(Phrase(N_("A server template gets only as many servers as DNS returns.")))
     if changed and not has_file:
-        notes.append(
-            Phrase(
-                N_(
-                    "192.0.2.x stands for your servers. Use your own addresses and server names, and keep any other "
-                    "parameters that your lines have."
-                )
-            )
-        )
+        outline = N_("These lines are an outline. Keep the addresses and other parameters that yours have, and replace any 192.0.2.x.")
+        notes.append(Phrase(outline))
     elif any(step.result[1:] for step in changed if step.directive.words[0] != "server-template"):
         notes.append(Phrase(N_("Replace 192.0.2.x with the addresses of the new servers.")))
     capacities = [{(group.speed, group.slots) for group in config.servers} for config in (goal.today, goal.wanted)]

@@ -1,6 +1,5 @@
 """What a patch changes, for display: from the stored directives, with the servers' names if the scenario has them."""
 
-import re
 from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher
 from itertools import groupby, pairwise
@@ -9,11 +8,11 @@ from textwrap import dedent
 from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.example_names import enter_names
 from simulator.importers.proxies.patching.new_servers import COMMENTED, LEFT_OUT, mark_servers, show_servers
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of, plan_patch
-from simulator.importers.proxies.redaction import NAME, OMITTED, example_address, write_name
 from simulator.importers.proxies.releases import note_requirement
 from simulator.importers.proxies.scenario import config_of
 from simulator.scenarios.document import ScenarioDocument
@@ -22,8 +21,6 @@ from simulator.scenarios.proxy_origin import ProductKey, ProxyOrigin
 
 _INDENT = "    "
 _ALIKE_LISTED = 2
-_EXAMPLE = re.compile(r"192\.0\.2\.[0-9]+:[0-9]+|(?:(?<=server )|(?<=cookie ))s[0-9]+\b|(?:(?<=^upstream )|(?<=^backend ))<name>", re.M)
-_ENVOY_EXAMPLE = re.compile(r'(192\.0\.2\.[0-9]+)("?,?\s+"?port_value"?: )([0-9]+)')
 
 
 class Line(NamedTuple):
@@ -36,30 +33,8 @@ class Line(NamedTuple):
 def list_lines(document: ScenarioDocument, config: Mapping[str, object]) -> list[Line]:
     """The lines that a patch towards `config` removes and adds, below the headers of their blocks."""
     lines = _list_examples(document, config)
-    names = _name_examples(origin_of(document))
-    texts = _enter_names("\n".join(line.text for line in lines), names).split("\n")  # an endpoint of Envoy has several lines
+    texts = enter_names("\n".join(line.text for line in lines), origin_of(document)).split("\n")  # an endpoint of Envoy has several lines
     return [line if line.kind == "place" else line._replace(text=text) for line, text in zip(lines, texts, strict=False)]
-
-
-def _name_examples(origin: ProxyOrigin) -> dict[str, str]:
-    """What each word that stands for the pool or an existing server is in the file. HAProxy's addresses are not stored."""
-    if origin.names is None:
-        return {}
-    pool, names = {NAME: write_name(origin.names.pool)}, [write_name(name) for name in origin.names.servers]
-    if any(directive.words[0] == "server-template" for directive in origin.directives):  # lines are numbered, not servers
-        return pool
-    if origin.product != "haproxy":
-        return pool | {example_address(index): name for index, name in enumerate(names)}
-    addresses = {example_address(index): OMITTED for index in range(len(names))}
-    return pool | addresses | {f"s{index + 1}": name for index, name in enumerate(names)}
-
-
-def _enter_names(text: str, names: Mapping[str, str]) -> str:
-    def write_endpoint(found: re.Match[str]) -> str:
-        host, _, port = names.get(f"{found[1]}:{found[3]}", "").rpartition(":")
-        return f"{host.strip('[]')}{found[2]}{port}" if host else found[0]
-
-    return _ENVOY_EXAMPLE.sub(write_endpoint, _EXAMPLE.sub(lambda found: names.get(found[0], found[0]), text))
 
 
 def _list_examples(document: ScenarioDocument, config: Mapping[str, object]) -> list[Line]:

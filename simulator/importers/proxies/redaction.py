@@ -4,9 +4,9 @@ import re
 from collections.abc import Collection, Iterable
 from pathlib import PurePosixPath
 
-from simulator.scenarios.proxy_origin import MAX_WORD
+from simulator.scenarios.proxy_origin import MAX_WORD, NAME
 
-ADDRESS, NAME, OMITTED, UNREADABLE = "<address>", "<name>", "…", "?"
+ADDRESS, OMITTED, UNREADABLE = "<address>", "…", "?"
 
 _NUMBER = re.compile(r"-?(?:[0-9]{1,12}(?:ms|us|[smhdwMy]) ?){0,3}[0-9]{1,12}(?:\.[0-9]{1,9})?(?:ms|us|µs|ns|[smhdwMyk]|r/[sm])?")
 _IDENTIFIER = re.compile(r"[A-Za-z_][A-Za-z0-9_-]{0,39}")

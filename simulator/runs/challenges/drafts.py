@@ -24,7 +24,7 @@ from simulator.scenarios.challenges.proposals import bug_goal, editable_options,
 from simulator.scenarios.challenges.rules import REPAIRS, faults
 from simulator.scenarios.document import ScenarioDocument, bare, configured, parse
 from simulator.scenarios.program_replay import refuse_program
-from simulator.scenarios.proxy_names import drop_names
+from simulator.scenarios.proxy_names import anonymise
 
 DEFAULT_FAULTS = ("crash", "isolate", "partition", "pause")
 """Faults offered in addition to those of the solution, so that a player has to choose."""
@@ -77,7 +77,7 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequenc
     content = {
         "format": FORMAT,
         **texts,
-        "scenario": bare(drop_names(base.document())) | {"seed": run.seed},
+        "scenario": bare(anonymise(base.document())) | {"seed": run.seed},
         "goals": [_read(goal) for goal in goals],
         "rules": {"actions": list(actions), "faults": most, "options": [option.model_dump(exclude_none=True) for option in free]},
         "solution": solution,

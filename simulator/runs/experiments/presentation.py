@@ -1,6 +1,5 @@
 """Experiments as JSON, as pages and REST show them; texts in the language in force."""
 
-from functools import partial
 from uuid import UUID
 
 from django.utils import timezone
@@ -8,6 +7,7 @@ from django.utils import timezone
 from simulator.runs.access import Who, can_change
 from simulator.scenarios.proxy_names import drop_names
 from simulator.studies.experiment.exports.warnings import grid_warnings
+from simulator.runs.privacy.proxy_names import copy_document, show_to
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.studies.stores.opening import name_task_study
 from simulator.studies.experiment.exports.presentation import answer_of, results_json, settings_json, whole_cell_json
@@ -35,7 +35,7 @@ _warnings: SingleFlight[UUID, list] = SingleFlight(64)
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
     """An Experiment as a list shows it."""
-    settings = settings_json(row, parse(without_pools(row.document)))
+    settings = settings_json(row, parse(without_pools(copy_document(row, who))))
     return redact({**settings, "cells_total": row.cells.count()}, row, who) | experiment_status(row, who)
 
 
@@ -57,10 +57,10 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     if not row.has_configurations:  # its own route has its result
         return experiment_entry(row, who) | {"cells": [], "answer": None, "assumptions": [], "recording": None, "changes": [],
                                              "calibration": calibration_of(row.document), "warnings": import_warnings(row.document)}
-    document = parse(drop_names(row.document))
+    document = parse(copy_document(row, who))
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
     answer, reading = answer_json(row, document), told_reading(traffic_of(row.document, row))
-    warnings = _warnings.do(row.pk, partial(grid_warnings, document, row.plan))
+    warnings = _warnings.do(row.pk, lambda: grid_warnings(parse(drop_names(row.document)), row.plan))  # for all viewers
     results = results_json(row, document, cells, answer, reading, warnings)
     return experiment_entry(row, who) | redact({"remaining_s": _remaining(row), **results}, row, who)
 
@@ -74,9 +74,9 @@ def phase(row: Experiment) -> str | None:
     return "warm_up" if row.stage == 0 and needs_pilot(row.plan) else "replications"
 
 
-def cell_json(cell: ExperimentCell) -> dict:
+def cell_json(cell: ExperimentCell, who: Who) -> dict:
     """A Cell with its whole Config, its replications, and the tail of its latencies where it has such."""
-    return whole_cell_json(cell.experiment, cell)
+    return whole_cell_json(show_to(cell.experiment, who), cell)
 
 
 def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:

@@ -22,7 +22,8 @@ from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import named_endpoints, recording_keys, recordings_of, server_hashes
 from simulator.runs.privacy.proxy_names import hides_names
 from simulator.runs.program_runs.storage import is_recorded
-from simulator.scenarios.proxy_names import drop_names
+from simulator.scenarios.proxy_names import anonymise, list_aliases
+from simulator.scenarios.proxy_words import Aliases, apply_aliases
 
 Value = TypeVar("Value")
 
@@ -49,6 +50,7 @@ class Hidden:
     recordings: tuple[str, ...] = ()
     server_hashes: tuple[str, ...] = ()
     proxy_names: bool = False
+    proxy_words: Aliases = ()
 
     @property
     def has_log(self) -> bool:
@@ -63,7 +65,10 @@ class Hidden:
 def redact(value: Value, item: Owned, who: Who) -> Value:
     """Redact `value`, a text or JSON about `item`, for `who`."""
     hidden = hidden_from(item, who)
-    return value if hidden == Hidden() else cast(Value, _redacted(value, hidden, text=not isinstance(value, dict)))
+    if hidden == Hidden():
+        return value
+    redacted = _redacted(value, hidden, text=not isinstance(value, dict))
+    return cast(Value, apply_aliases(redacted, hidden.proxy_words))
 
 
 def redacted_document(item: Owned, who: Who) -> dict[str, object]:
@@ -103,13 +108,15 @@ def hidden_from(item: Owned, who: Who) -> Hidden:
     names = _hidden_names(item, who) | (_replay_names(item) if orphaned else set())
     is_importer = not orphaned and {row.key for row in rows} == {row.key for row in rows if who.made(row)}
     hashes = () if is_importer else tuple(server_hashes(item))  # sharing a log does not share its addresses
+    is_anonymous = hides_names(item, who)
+    words = list_aliases(item.document) if is_anonymous else ()
     if not orphaned and all(can_see(who, row) for row in rows):
-        return Hidden(bug=bug, server_hashes=hashes, proxy_names=hides_names(item, who))
+        return Hidden(bug=bug, server_hashes=hashes, proxy_names=is_anonymous, proxy_words=words)
     known = {endpoint["name"] for row in rows if can_see(who, row) for endpoint in row.listed or ()}
     endpoints = (name for name in named_endpoints(item) if name not in known and not ALIAS.fullmatch(name))
     recordings = [key for key in recording_keys(item) if not any(row.key == key and can_see(who, row) for row in rows)]
     longest_first = sorted(names, key=lambda name: (-len(name), name))
-    return Hidden(tuple(longest_first), tuple(endpoints), bug, tuple(recordings), hashes, hides_names(item, who))
+    return Hidden(tuple(longest_first), tuple(endpoints), bug, tuple(recordings), hashes, is_anonymous, words)
 
 
 def _hidden_names(item: Owned, who: Who) -> set[str]:
@@ -146,7 +153,7 @@ def _redacted(value: object, hidden: Hidden, text: bool, key: str = "") -> objec
     """Redact recursively. `text`: whether `value` is, or is inside, user-written text. `key`: the nearest enclosing key."""
     if isinstance(value, dict):
         if hidden.proxy_names:
-            value = drop_names(value)
+            value = anonymise(value)
         if key in ("classes", "requests", "before", "after", "value", "values"):
             value = _anonymous_class(value, hidden)
         return {

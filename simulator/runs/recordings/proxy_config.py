@@ -64,6 +64,8 @@ class ProxyFile:
 
     def read_again(self, imported: ScenarioDocument) -> proxies.ProxySetup:
         """The setup from which a scenario was imported. Raises Mistake if this cannot be its file."""
+        from simulator.importers.proxies.patching.record import find_pool  # deferred, like the importers
+
         if imported.proxy is None:
             raise Mistake(
                 "file", N_("This scenario was not imported from a proxy configuration, so there is no file to patch."), status=409
@@ -76,7 +78,8 @@ class ProxyFile:
             return self.setup()
         upstreams = self.upstreams()
         known = (name for name in (name_pool(list_pools(imported)[0], 0), imported.proxy.upstream) if name in upstreams)
-        return replace(self, upstream=self.upstream or next(known, None)).setup()
+        setup = replace(self, upstream=self.upstream or next(known, None)).setup()
+        return find_pool(setup, imported.proxy) or setup
 
     def _unpack(self) -> tuple[dict[str, bytes], Path | None]:
         return proxies.unpack_uploads([(name, BytesIO(content)) for name, content in self.uploads])

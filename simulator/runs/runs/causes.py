@@ -7,16 +7,20 @@ from uuid import UUID
 from simulator.custom_systems.folder import engine_of
 from simulator.reports.language import get_language
 from simulator.reports.result import Result
+from simulator.reports.server_names import rename_servers
 from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.challenges.secret import attempt_of
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Comparison, Run
+from simulator.runs.privacy.proxy_names import copy_document
 from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import timelines
 from simulator.runs.runs.creation import compare_setups
 from simulator.scenarios.document import parse
+from simulator.scenarios.proxy_names import hide_names
+from simulator.scenarios.stored_documents import parse_stored
 from simulator.stage.data import JsonObject
 from simulator.stage.run_json import summary
 from simulator.stage.run_reports import result_of
@@ -39,7 +43,8 @@ def causes_of(runs: Sequence[Run], who: Who) -> JsonObject:
     if run.engine_version != engine_of(run.document):
         return Causes(untried=(OTHER_ENGINE,), lane=lane).document()
     causes = web_jobs.shared(_found, (run.pk, run.comparison_id, get_language()), _find, run)
-    return redact(replace(causes, lane=lane).document(), run, who)
+    named = rename_servers(causes, parse_stored(copy_document(run, who)))
+    return redact(replace(named, lane=lane).document(), run, who)
 
 
 def has_cached_causes(run_or_comparison: UUID) -> bool:
@@ -67,4 +72,5 @@ def _read_result(run: Run) -> Result:
 
 def _find(run: Run) -> Causes:
     result = _read_result(run)
+    result = replace(result, document=hide_names(result.document))
     return find_causes(result, run.seed, inputs_of(result.document, run), run.budget_events)

@@ -9,7 +9,7 @@ from simulator.engine.words import N_
 from simulator.inputs.simulation_inputs import Inputs
 from simulator.runs.access import Who
 from simulator.runs.models import Run, State
-from simulator.runs.privacy.redaction import redacted_document
+from simulator.runs.privacy.redaction import redacted_document, redacted_run
 from simulator.scenarios.document import parse
 from simulator.stage.data import RunData
 
@@ -17,9 +17,9 @@ _OF_SERVER = ("older", "comparison_id", "lane", "lane_title")
 
 
 def check(run: Run) -> None:
-    """Raise Mistake with the reason if it cannot. The file holds the whole scenario, so nothing in it may be hidden from a stranger.
+    """Raise Mistake with the reason if it cannot. The file holds the whole scenario, so it must run as a stranger sees it.
 
-    Only a planted bug and the names in a replayed log are ever hidden, and both are refused.
+    A hidden bug and a replayed log prevent that, and both are refused.
     """
     if run.state != State.DONE:
         raise interactive_file.refusal(N_("An interactive file needs a run that was simulated to its end."))
@@ -30,5 +30,6 @@ def check(run: Run) -> None:
 
 
 def run_data(run: Run) -> RunData:
-    """A run that passed `check`, without its relations to other runs."""
-    return RunData(**{field.name: getattr(run, field.name) for field in fields(RunData) if field.name not in _OF_SERVER})
+    """A run that passed `check`, as a stranger sees it, and without its relations to other runs."""
+    seen = redacted_run(run, Who())
+    return RunData(**{field.name: getattr(seen, field.name) for field in fields(RunData) if field.name not in _OF_SERVER})

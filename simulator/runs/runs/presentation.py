@@ -6,6 +6,7 @@ from uuid import UUID
 from simulator.engine.words import N_
 from simulator.runs.access import Who, can_change, can_see
 from simulator.runs.models import Comparison, Run, Segment
+from simulator.runs.privacy.proxy_names import show_to
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.mistake import Mistake
@@ -17,7 +18,7 @@ from simulator.stage.data import JsonObject
 def run_json(run: Run, who: Who) -> JsonObject:
     """The run as REST and sockets send it. Only redaction queries the database, and only once."""
     waiting = {"unattended": unattended(run)}
-    return redact(plain.run_json(run) | waiting | ownership(run, who), run, who)
+    return redact(plain.run_json(show_to(run, who)) | waiting | ownership(run, who), run, who)
 
 
 def status_key(run: Run) -> str:

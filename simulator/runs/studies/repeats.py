@@ -10,7 +10,8 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Comparison, Experiment, Run, State
-from simulator.runs.privacy.redaction import redact, redacted_run
+from simulator.runs.privacy.proxy_names import show_to
+from simulator.runs.privacy.redaction import redact, redacted_document, redacted_run
 from simulator.runs.runs import timelines
 from simulator.runs.studies.admission import check_runnable
 from simulator.runs.studies.creation import create_task_study
@@ -36,14 +37,14 @@ def create_repeats(original: Run | Comparison, who: Who) -> Experiment:
     if lanes[1:]:
         web_jobs.call(_check_lanes, lanes[1:], who)  # the first is the study's own scenario
     request = RepeatsRequest(source=str(original.pk), lanes=lanes, seed=runs[0].seed)
-    return create_task_study(RepeatsStudy, Source(lanes[0]["document"], original.scenario), request, who)
+    return create_task_study(RepeatsStudy, Source(redacted_document(runs[0], who), original.scenario), request, who)
 
 
 def show_report(row: Experiment, who: Who) -> dict[str, object] | None:
     """The report as `who` may see it; None until all seeds are done."""
     if row.state != State.DONE:
         return None
-    stored, results = open_study(RepeatsStudy, row)
+    stored, results = open_study(RepeatsStudy, show_to(row, who))
     lanes: list[Lane] = [{**lane, "title": _translate_title(lane)} for lane in stored.plan["lanes"]]
     study = RepeatsStudy(stored.document, {**stored.plan, "lanes": lanes})
     return redact(study.conclude(results, lambda text: redact(text, row, who)).document(), row, who)

@@ -17,6 +17,7 @@ from simulator.runs.models import Experiment, StudyRow
 from simulator.runs.privacy.redaction import Hidden, hidden_from, redacted_document
 from simulator.runs.studies.stores.opening import open_store
 from simulator.scenarios.document import parse
+from simulator.scenarios.proxy_words import apply_aliases
 from simulator.studies.registry import AnyTaskStudy
 from simulator.studies.single_flight import SingleFlight
 from simulator.studies.study import TaskResult
@@ -34,7 +35,7 @@ _views: SingleFlight[tuple[UUID, int, Hidden, str], object] = derived(SingleFlig
 def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tuple[KindT, dict[Any, TaskResult]]:
     """The study of a row of this kind, and its results so far.
 
-    who: a viewer, whose redacted scenario the study gets. Exports need this, because they do not pass through JSON.
+    who: a viewer, whose redacted scenario and words the study gets. Exports need this, because they do not pass through JSON.
     """
     document = redacted_document(row, who) if who else row.document
 
@@ -42,7 +43,8 @@ def open_study(kind: type[KindT], row: Experiment, who: Who | None = None) -> tu
         return kind(parse(document), kind.load_plan(row.plan))
 
     study = cast(KindT, _studies.do(_identify(row, document), build))
-    return study, open_store(row, study).read_results()
+    results = open_store(row, study).read_results()
+    return study, apply_aliases(results, hidden_from(row, who).proxy_words) if who else results
 
 
 def share_view(row: Experiment, who: Who, describe: Callable[[], ViewT]) -> ViewT:

@@ -7,6 +7,7 @@ from simulator.engine.words import N_
 from simulator.rendering.told import said
 from simulator.reports.result import Result
 from simulator.reports.sentences import enumerated, shortened
+from simulator.reports.server_names import rename_servers
 from simulator.reports.units import number
 from simulator.scenarios import play
 from simulator.scenarios.document import ScenarioDocument
@@ -72,7 +73,7 @@ def search_causes(
         *_explain(TOO_MANY_RUNS, MAX_RUNS, wanted[MAX_RUNS:]),
         *_explain(TOO_MANY_EVENTS, max_events, too_long),
     ]
-    return causes_report(result, trials, [*untried, *invalid])
+    return rename_servers(causes_report(result, trials, [*untried, *invalid]), result.document)
 
 
 def title_lanes(lanes: Sequence[tuple[Phrase, ScenarioDocument]]) -> list[tuple[str, ScenarioDocument]]:

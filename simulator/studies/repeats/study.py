@@ -9,6 +9,7 @@ from simulator.engine.words import N_
 from simulator.rendering.told import in_language
 from simulator.reports.lanes import Lanes
 from simulator.reports.model import Column, Report
+from simulator.reports.server_names import rename_servers
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument
 from simulator.scenarios.mistake import Phrase
 from simulator.studies.repeats.former import report_former_repeats
@@ -86,10 +87,11 @@ class RepeatsStudy(TaskStudy[Plan, Task, Report]):
         repeats = [read_record(record, redact) for record in records]
         original = read_original(self.plan["lanes"])
         lanes = Lanes([*map(redact, original.titles)], original.results)
+        named = [result.document.model_copy(update={"proxy": self.document.proxy}) for result in original.results]  # the plan has no names
         if "columns" not in records[0]:
-            return report_former_repeats(lanes, repeats)
+            return rename_servers(report_former_repeats(lanes, repeats), *named)
         columns = [Column(**column | {"title": in_language(column["title"])}) for column in records[0]["columns"]]  # type: ignore[arg-type]
-        return repeats_report(lanes, repeats, columns, records[0]["original_outcome"])
+        return rename_servers(repeats_report(lanes, repeats, columns, records[0]["original_outcome"]), *named)
 
     def _list_seeds(self) -> list[Task]:
         return [((self.plan["first_seed"] + index) % (MAX_SEED + 1),) for index in range(self.plan["seeds"])]

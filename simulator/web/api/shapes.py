@@ -173,6 +173,7 @@ class RunShape(SimulationFields):
     lane = s.IntegerField()
     lane_title = s.CharField(allow_blank=True)
     lane_label = s.CharField(required=False, help_text=N_("The lane's title with its strategy named in the reader's language, if that differs."))
+    names = Free(required=False, help_text=N_("Your names for the pool and for each server, in the order of their ids. Only the owner and staff get them."))
     digest = s.CharField(allow_null=True)
     summary = Free(allow_null=True)
     engine_version = s.CharField(help_text=N_("The engine version that computed the run. Other versions may produce a different trace."))

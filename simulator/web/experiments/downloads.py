@@ -23,6 +23,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
+from simulator.runs.privacy.proxy_names import keep_names
 from simulator.runs.privacy.redaction import redact
 from simulator.studies.experiment.exports import tables
 from simulator.studies.experiment.exports.page import as_html, request_body
@@ -54,7 +55,8 @@ ListRows = Callable[[Experiment, Who], Iterator[Row]]
 def make_download(find: Callable[[UUID, Who], Experiment], file: str, write: Write, summary: str, shape: object = str) -> type[Api]:
     """The view of a download with this file name. It counts as heavy.
 
-    A report is made to be sent to others, so it needs the same consent as sharing, and is redacted as for a stranger.
+    A report may be sent to others, so it needs the same consent as sharing, and hides a log as from a stranger. It has the names of pools,
+    servers and routes if the downloader sees them.
     """
     suffix = file.partition(".")[2]
     is_report, media = suffix == "html", MEDIA[suffix].partition(";")[0]
@@ -65,9 +67,10 @@ def make_download(find: Callable[[UUID, Who], Experiment], file: str, write: Wri
         @operation(summary, shape, media=media, parameters=CONFIRM * is_report)
         def get(self, request: Request, id: UUID) -> HttpResponseBase:
             row = find(id, self.who)
-            if is_report:
-                needs_consent(sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
-            return attach(write(row, ANONYMOUS if is_report else self.who, request), row, file)
+            if not is_report:
+                return attach(write(row, self.who, request), row, file)
+            needs_consent(sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
+            return attach(write(keep_names(row, self.who), ANONYMOUS, request), row, file)
 
     return Download
 

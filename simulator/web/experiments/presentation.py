@@ -46,7 +46,7 @@ def entries(rows: Iterable[Experiment], who) -> list[dict]:
 
 def cell(row: ExperimentCell, who) -> dict:
     """A WHOLE_CELL."""
-    return redact(cell_json(row), row.experiment, who)
+    return redact(cell_json(row, who), row.experiment, who)
 
 
 def proposal(document: dict, who) -> dict:

@@ -15,6 +15,7 @@ from drf_spectacular.types import OpenApiTypes
 from simulator.runs.runs.exports import engine_of_export, export_history, export_messages, export_requests, export_series, export_text
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run
+from simulator.runs.privacy.proxy_names import show_to
 from simulator.exports.contents import flat_messages
 from simulator.exports.tables import MEDIA_TYPES, ROWS_A_CHUNK, table
 from simulator.web import lookup
@@ -41,7 +42,7 @@ def export_view(file: str, summary: str, media: str, answer=OpenApiTypes.STR) ->
         @operation(summary, answer, 400, 409, 413, media=media)
         def get(self, request, id):
             run = lookup.run(id, self.who)
-            return named(download(request, content_type, _pieces, run, file), run, name, suffix)
+            return named(download(request, content_type, _pieces, show_to(run, self.who), file), run, name, suffix)
 
     return Export
 

@@ -5,7 +5,8 @@ import { moment } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { escaped } from "../marks/pen.js";
 import { SvgContext } from "../marks/svg_context.js";
-import { Slide, titleOf } from "./slide.js";
+import { headingOf } from "../stage/node_names.js";
+import { Slide } from "./slide.js";
 
 const WIDTH = 1280;
 
@@ -34,7 +35,7 @@ function pictures(desk) {
     target.parts.push(`<g transform="translate(${x} ${y})">\n${drawn}\n</g>`);
   });
   const text = t("{title}, at {time}", {
-    title: titleOf(desk),
+    title: headingOf(desk),
     time: moment(t_ns, desk.duration_ns),
   });
   const size = `width="${slide.width}" height="${slide.height}" viewBox="0 0 ${slide.width} ${slide.height}"`;

@@ -6,6 +6,7 @@ import { urlSeconds } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
 import { Guard } from "../controls/error_boundary.js";
+import { headingOf } from "../stage/node_names.js";
 import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";
@@ -103,7 +104,7 @@ export async function saveResults(desk, extension) {
   ];
   const [{ reportPicture }, { savePicture }, { lanesOfReport }] = await Promise.all(modules);
   const lanes = desk.lanes.peek();
-  const title = desk.comparison.peek()?.title || lanes[0].run.title;
+  const title = headingOf(desk);
   await savePicture(
     reportPicture(
       report,

@@ -4,6 +4,7 @@
 import { fitText, roundRect } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
 import { t } from "../lib/text.js";
+import { headingOf } from "../stage/node_names.js";
 
 const MARGIN = 16;
 const GAP = 12;
@@ -75,7 +76,7 @@ export class Slide {
     write(context, now, width - MARGIN, 23, `650 17px ${theme.font}`, theme.ink, "right");
     const room = width - 2 * MARGIN - context.measureText(now).width - GAP;
     context.font = `650 17px ${theme.font}`;
-    write(context, fitText(context, titleOf(desk), room), MARGIN, 23, context.font, theme.ink);
+    write(context, fitText(context, headingOf(desk), room), MARGIN, 23, context.font, theme.ink);
     const found = desk.statusAt(t_ns);
     if (!found) return;
     context.font = `500 13px ${theme.font}`;
@@ -114,11 +115,6 @@ export class Slide {
       "center",
     );
   }
-}
-
-/** The title of the run or comparison on the stage. */
-export function titleOf(desk) {
-  return desk.comparison?.peek()?.title || desk.lanes.peek()[0].run.title;
 }
 
 /** The boxes of `count` lanes: side by side, or four in two rows. */

@@ -2,7 +2,8 @@
 
 import { fill, t } from "../lib/text.js";
 import { moment, number } from "../lib/format.js";
-import { errorTimeTitle, faultActionWords, podName } from "./server_faults.js";
+import { nodeName } from "./node_names.js";
+import { errorTimeTitle, faultActionWords } from "./server_faults.js";
 
 /** The role that decides which Actions a node of a load balancer takes: "" for clients and all balancers, the whole system. */
 export function roleOf(node) {
@@ -86,11 +87,6 @@ export function isSlowdown(spec, param) {
   return param.name === "factor" && spec.kind.startsWith("slow");
 }
 
-/** A node's id as people read it: in a Deployment, server-3 is pod-3. */
-export function nodeName(system, id) {
-  return system.hasPods && id ? podName(id) : id;
-}
-
 /** A link's id as people read it: "a → b"; any other id as it is. */
 export function linkText(target) {
   return target.replace("->", " → ");
@@ -113,7 +109,7 @@ export function choiceText(system, value) {
 /** What an Action of the Trace did, in the system's own words: "crashed server-3: 12 requests failed". */
 export function deedWords(system, row) {
   const spec = system.actions.find((one) => one.kind === row.kind);
-  if (row.refused) return spec?.otherwise && row.values.state ? fill(spec.otherwise, row.values) : row.said;
+  if (row.refused) return spec?.otherwise && row.values.state ? fill(spec.otherwise, { ...row.values, target: nodeName(system, row.values.target) }) : row.said;
   if (!spec?.done || !row.values || (system.kernel === "traffic" && row.kind === "errors")) return actionWords(system, row);
   const said = Object.entries(row.values).map(([name, value]) => [name, paramText(system, value)]);
   return fill(spec.done, Object.fromEntries(said));

@@ -6,12 +6,13 @@ import { t } from "../lib/text.js";
 import { actionAt } from "./actions.js";
 import { lanesBefore } from "./branching.js";
 import { FaultHint } from "./first_fault.js";
+import { headingOf } from "./node_names.js";
 import { enginesOf } from "../results/engine_versions.js";
 
 /** A workbench gives its own `title`, controls beside it as `children`, and a `note`. */
 export function Trail({ desk, acting, title, note, children }) {
   const { run } = desk.lanes.value[0];
-  const heading = title || desk.comparison.value?.title || run.title;
+  const heading = title || headingOf(desk);
   return html`<div class="trail">
     <h1 title=${heading}>${heading}</h1>${children}
     ${Number.isInteger(run.branch_at_ns) ? html`<${Branch} desk=${desk} acting=${acting} run=${run} />` : lanesBefore(desk) && html`<span class="branch-chip lanes-changed">

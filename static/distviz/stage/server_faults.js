@@ -3,11 +3,6 @@
 import { percent } from "../lib/format.js";
 import { t } from "../lib/text.js";
 
-/** Actions and exports address a pod as a server. */
-export function podName(id) {
-  return id.replace(/^server-/, "pod-");
-}
-
 /** The share of a server's attempts that fail, with a decimal only where one is needed. */
 export function errorShare(share) {
   if (share < 0.001) return `< ${percent(0.001, 1)}`;

@@ -20,6 +20,8 @@ export class TraceStore {
     /** SYSTEM as the page gives it: names the messages, timers and gauges of an actor system. */
     this.system = null;
     this.config = plan.config ?? null;
+    /** The user's names, if the viewer may see them: see stage/node_names.js. */
+    this.names = plan.names ?? null;
     this.limits = { payload_cap, requests_cap };
     this.decode = decode;
     this.entries = new Map();
@@ -97,6 +99,7 @@ export class TraceStore {
     if (this.has(number)) return;
     const segment = await this.decode(payload);
     this.system?.adaptSegment?.(segment);
+    if (this.names) segment.keyframe.servers.forEach((server, index) => (server.name = this.names.servers[index]));
     if (this.has(number)) return;
     // A copy of the payload: what the socket hands over is a view of a larger buffer.
     this.entries.set(number, { segment, payload: payload.slice(), bytes: bytesOf(segment.tables) });

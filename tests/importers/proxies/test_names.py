@@ -6,13 +6,13 @@ import pytest
 
 import distviz
 from simulator.importers.proxies.listing import list_lines
-from simulator.importers.proxies.patching.record import record_patch
+from simulator.importers.proxies.patching.record import find_pool, record_patch
 from simulator.importers.proxies.patching.several_pools import PoolFix, patch_pools
 from simulator.importers.proxies.redaction import write_name
 from simulator.inputs.proxy_terms import resized
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.proxy_names import hide_names
-from simulator.scenarios.server_names import name_servers
+from simulator.scenarios.proxy_names import anonymise, drop_names, hide_names
+from simulator.scenarios.server_names import label_servers, name_servers
 from simulator.studies.stress.balancer.pool import describe_pool
 from simulator.studies.stress.study import StressStudy
 from tests.importers.proxies.named_files import FILES, MARKER, SECRET, load
@@ -36,7 +36,7 @@ def test_servers_are_named_in_their_order_and_without_credentials(product, tmp_p
     document = load(product, tmp_path)
     names = ["zebra1", "zebra2", "zebra3"] if product == "haproxy" else [ONE, TWO, THREE]
     assert list(name_servers(document).values()) == names and servers(document, "weight")[1] == 2
-    assert SECRET not in json.dumps(document.document()) and MARKER not in json.dumps(hide_names(document).document())
+    assert SECRET not in json.dumps(document.document()) and MARKER not in json.dumps(anonymise(document.document()))
 
 
 @pytest.mark.parametrize(
@@ -77,16 +77,33 @@ def test_listed_lines_name_only_the_existing_servers(product, tmp_path):
     document = load(product, tmp_path, 0)
     first, second, third = document.config["servers"]
     config = document.config | {"servers": [first, second | {"weight": 5}, third | {"count": 2}]}
-    named, hidden = ("\n".join(line.text for line in list_lines(each, config)) for each in (document, hide_names(document)))
+    named, hidden = (
+        "\n".join(line.text for line in list_lines(each, config)) for each in (document, parse(anonymise(document.document())))
+    )
     assert "zebra2" in named and "192.0.2.2" not in named and "192.0.2.4" in named
     assert MARKER not in hidden and "192.0.2.2" in hidden
 
 
-def test_a_pool_without_names_is_patched_by_its_identifier():
+@pytest.mark.parametrize("hide", [drop_names, anonymise])
+def test_a_pool_without_names_is_found_by_its_directives(hide):
     setup = read(NGINX)
-    document = hide_names(applied(NGINX, upstream="admin"))
+    document = parse(hide(applied(NGINX, upstream="admin").document()))
     fix = PoolFix("pool-2", document, document.config | {"strategy": {"name": "weighted_least_connections"}})
     assert b"+    least_conn;\n     server 10.0.2.1:9000" in patch_pools([fix], setup, "nginx.conf").diff
+
+
+def test_equal_pools_without_names_are_told_apart_by_their_lines():
+    text = "".join(f"upstream {name} {{\n server 10.0.0.1;\n}}\nserver {{ location / {{ proxy_pass http://{name}; }} }}\n" for name in "ab")
+    text = text.replace("server {", "server { listen 81;", 1)
+    origin = parse(anonymise(applied(text, upstream="b").document())).proxy
+    assert find_pool(read(text), origin).upstream == "b" and find_pool(read(f"\n{text}"), origin) is None
+
+
+def test_an_id_that_is_another_server_in_another_lane_has_both_names(shop):
+    first, *others = shop.config["servers"]
+    larger = with_config(shop, {"servers": [first | {"count": 2}, *others]})
+    labels = {"server-0": ONE, "server-1": f"{TWO} / server-1", "server-2": f"{THREE} / {TWO}", "server-3": THREE}
+    assert label_servers([shop, larger]) == labels
 
 
 def test_a_proxy_with_its_defaults_has_no_names():
@@ -97,7 +114,8 @@ def test_a_report_names_the_server_of_a_fault(shop):
     crash = {"at_ns": 11 * 10**9, "kind": "crash", "target": "server-1"}
     named = parse(shop.document() | {"duration_s": 20, "actions": [crash]})
     report, hidden = (distviz.simulate(document.document()).report for document in (named, hide_names(named)))
-    assert [row.name for row in report.table("servers").rows][1] == f"{TWO} (server-1)"
+    row = report.table("servers").rows[1]
+    assert (row.name, row.id) == (TWO, "server-1")
     assert TWO in " ".join(report.assumptions) and "server-1" in " ".join(hidden.assumptions)
 
 

@@ -6,6 +6,7 @@ from itertools import accumulate
 from simulator.importers.proxies.reasons import by_name
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.selection import Words
+from simulator.scenarios import proxy_origin
 from simulator.scenarios.proxy_origin import FrontEnd
 
 NGINX, TRAEFIK, ALB = "nginx.ingress.kubernetes.io/", "traefik.ingress.kubernetes.io/", "alb.ingress.kubernetes.io/"
@@ -16,7 +17,7 @@ ANNOTATION_PREFIXES: dict[FrontEnd, tuple[str, ...]] = {
 }
 PROBES = {"startupProbe": "startup_probe", "readinessProbe": "readiness_probe", "livenessProbe": "liveness_probe"}
 NATIVE_SLEEP, EXEC_SLEEP = "lifecycle.preStop.sleep.seconds", "lifecycle.preStop.exec"
-LABEL, EXCLUSIVE, CUSTOM_HOOK = "patch.label", "patch.exclusive", "patch.custom_hook"
+LABEL, EXCLUSIVE, CUSTOM_HOOK = proxy_origin.LABEL, "patch.exclusive", "patch.custom_hook"
 SERVED_PORT, SHARED_ROUTE, DEADLINE, HELPER = "patch.served_port", "patch.shared_route", "patch.progress_deadline", "helper"
 """The keys of constraints.py, which set no option. With a number, the last is the header of a container that is not simulated."""
 FOR_PATCHES = ("patch.", HELPER)

@@ -13,7 +13,7 @@ from simulator.importers.proxies.plan import Change, Plan
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of, plan_patch
 from simulator.importers.proxies.reasons import REASONS, finding
-from simulator.importers.proxies.redaction import OMITTED
+from simulator.importers.proxies.redaction import NAME, OMITTED, write_name
 from simulator.importers.proxies.report import condensed
 from simulator.importers.proxies.responsibility import TRAFFIC
 from simulator.importers.proxies.returning_clients import count_clients
@@ -24,6 +24,7 @@ from simulator.importers.proxies.setup import EXAMPLE_CLIENTS, ProxySetup
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, ProductKey, ProxyOrigin, Scope, StoredRoute
+from simulator.scenarios.proxy_words import hide_words
 
 PATCHED = "patched"
 _OTHER_FILE = N_(
@@ -76,8 +77,23 @@ def record_patch(document: ScenarioDocument, config: Mapping[str, object]) -> Pr
     )
 
 
+def find_pool(setup: ProxySetup, origin: ProxyOrigin) -> ProxySetup | None:
+    """The pool of the file that a record describes, or None if that is not certain.
+
+    A viewer of a shared search has no names, but may have the file. Then the directives find the pool, or among equal ones their lines.
+    """
+    wanted = origin.names.pool if origin.names else origin.upstream
+    if wanted != NAME:
+        return next((pool for pool in setup.list_pools() if write_name(pool.upstream) == wanted), None)
+    fitting = [pool for pool in (pool.follow_origin(origin) for pool in setup.list_pools()) if _is_described(origin, pool)]
+    if fitting[1:]:
+        lines = _list_lines(origin.directives)
+        fitting = [pool for pool in fitting if _list_lines(pool.selection.places.relocate(pool.selection.directives)) == lines]
+    return fitting[0] if len(fitting) == 1 else None
+
+
 def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
-    """Raise Mistake for another file. Line numbers may differ, as they do after a comment was added.
+    """Raise Mistake for another file. Line numbers may differ, as they do after a comment was added. A shared record has no names.
 
     The record of a patched file was made without that file, so only their settings are compared.
     """
@@ -88,7 +104,7 @@ def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
     both = origin.directives, setup.selection.directives if has_outline else drop_outline(setup.selection.directives)
     if not origin.reports(PATCHED):
         stored, read = ([(each.scope, each.words) for each in directives if each.scope != "move"] for directives in both)
-        if stored != read:
+        if stored not in (read, [(scope, hide_words(scope, words)) for scope, words in read]):
             raise Mistake("file", _OTHER_FILE)
         return
     recorded, actual = (PRODUCTS[origin.product].derive(directives, EXAMPLE_CLIENTS) for directives in both)
@@ -96,6 +112,18 @@ def check_origin(origin: ProxyOrigin, setup: ProxySetup) -> None:
         raise Mistake("file", _WITHOUT_SERVERS)
     if (recorded.options, recorded.servers, recorded.routes) != (actual.options, actual.servers, actual.routes):
         raise Mistake("file", _NOT_PATCHED)
+
+
+def _is_described(origin: ProxyOrigin, setup: ProxySetup) -> bool:
+    try:
+        check_origin(origin, setup)
+    except Mistake:
+        return False
+    return True
+
+
+def _list_lines(directives: Sequence[Directive]) -> list[int]:
+    return [directive.line for directive in directives if directive.scope in ("pool", "route")]
 
 
 def _record_route(product: ProductKey, route: StoredRoute, plan: Plan) -> StoredRoute:

@@ -14,12 +14,12 @@ from simulator.engine.words import N_
 from simulator.importers.proxies.patching.manifests import is_rendered
 from simulator.importers.proxies.patching.patch import Patch, Patcher, follow_scenario, list_changes
 from simulator.importers.proxies.patching.pool_plans import Target, make_plans
+from simulator.importers.proxies.patching.record import find_pool
 from simulator.importers.proxies.patching.rereading import reread_pool
 from simulator.importers.proxies.patching.text import Source, make_relative
 from simulator.importers.proxies.patching.versions import Versions
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.read_back import origin_of
-from simulator.importers.proxies.redaction import write_name
 from simulator.importers.proxies.scenario import config_of
 from simulator.importers.proxies.setup import MAIN, ProxySetup
 from simulator.scenarios.document import ScenarioDocument
@@ -110,10 +110,7 @@ class _Series:
 
 
 def _find_pool(setup: ProxySetup, fix: PoolFix) -> ProxySetup:
-    """A viewer of a shared search has no names, but may have the file. Then a plain identifier in the directives finds the pool."""
-    origin = origin_of(fix.document)
-    wanted = origin.names.pool if origin.names else origin.upstream
-    for pool in setup.list_pools():
-        if write_name(pool.upstream) == wanted:
-            return pool
-    raise Mistake("file", Phrase(_OTHER_FILE, name=fix.name))
+    pool = find_pool(setup, origin_of(fix.document))
+    if pool is None:
+        raise Mistake("file", Phrase(_OTHER_FILE, name=fix.name))
+    return pool

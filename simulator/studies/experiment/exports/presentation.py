@@ -9,6 +9,7 @@ from simulator.judges.tail import unpacked
 from simulator.rendering.told import in_language, said, with_log_warnings
 from simulator.reports.language import gettext
 from simulator.reports.model import Report
+from simulator.reports.server_names import rename_servers
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.document_json import Text
 from simulator.scenarios.mistake import Phrase
@@ -76,7 +77,7 @@ def results_json(
         "cells": [_cell(row, document, cell) for cell in cells],
         "answer": answer and {**answer, **_sentences(grid, report)},
         "report": report.document(),
-        "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
+        "assumptions": [rename_servers(sentence, document).say(gettext) for sentence in kind.assumptions(row, document)],
         "recording": reading,
         "calibration": calibration_of(row.document),
         "warnings": all_warnings,
@@ -98,7 +99,7 @@ def axes_json(document: ScenarioDocument, plan: Plan) -> list[Json]:
     return [
         {
             "path": axis["path"],
-            "title": title_of(document, axis["path"]).say(gettext),
+            "title": rename_servers(title_of(document, axis["path"]), document).say(gettext),
             "unit": kind.axis_unit(document, axis["path"]),
             "load": number == load,
             "values": [
@@ -154,7 +155,8 @@ def _sentences(grid: Grid, report: Report) -> Json:
     if target := grid.plan["sizing"]:
         sizes = [{**size, "said": said(report.headline if grid.is_withheld else size_sentence(target, size))} for size in grid.sizes]
         return {"sizes": sizes, "sentence": said(report.headline)}
-    return {"sentence": said(report.headline), "sentences": {metric: said(text) for metric, text in headlines(grid).items()}}
+    sentences = {metric: said(rename_servers(text, grid.document)) for metric, text in headlines(grid).items()}
+    return {"sentence": said(report.headline), "sentences": sentences}
 
 
 def _measure_probe(row: ExperimentData, probe: Probe, cell: CellData) -> Probe:
@@ -178,4 +180,7 @@ def _measure_probe(row: ExperimentData, probe: Probe, cell: CellData) -> Probe:
 def _cell(row: ExperimentData, document: ScenarioDocument, cell: CellData) -> Json:
     done = cell.facts["done"] if cell.facts else 0
     state: Json = {"number": cell.number, "at": cell.at, "stamp": cell.stamp, "done": done, "seeds": row.plan["seeds"]}
-    return state | kind_of(document).cell_fields(row, document, cell)
+    fields = kind_of(document).cell_fields(row, document, cell)
+    if document.proxy and fields.get("stability"):  # it may name a server, and the cells can differ in their servers
+        fields["stability"] = rename_servers(fields["stability"], cell_document(document, row.plan, tuple(cell.at), cell.servers))
+    return state | fields

@@ -7,6 +7,7 @@ from simulator.advice.changes import Choice, applicable_first
 from simulator.importers.deferred import proxies
 from simulator.rendering.told import said
 from simulator.reports.language import gettext
+from simulator.reports.server_names import rename_servers
 from simulator.scenarios.document import ScenarioDocument
 from simulator.studies.experiment.axes import name_of
 from simulator.studies.experiment.data import CellData, ExperimentData, latency_facts
@@ -32,7 +33,8 @@ def experiment_changes(
         wanted = cell_document(document, row.plan, tuple(cell.at), cell.servers)
         changes = proxies.lines_to_change(wanted, wanted.config)
         if changes is not None:
-            found.append({"title": _title(row, document, cell), "cell": cell.number, "suitable": suitable, **changes.document(said)})
+            lines = proxies.enter_names(dict(changes.document(said)), document.proxy)
+            found.append({"title": _title(row, document, cell), "cell": cell.number, "suitable": suitable, **lines})
     return applicable_first(found)[:MAX_CHOICES]
 
 
@@ -81,6 +83,6 @@ def _names(row: ExperimentData, document: ScenarioDocument, cell: CellData) -> I
     load = load_axis(document, row.plan)
     for number, (axis, index) in enumerate(zip(row.plan["axes"], cell.at, strict=True)):
         if number != load:
-            yield said(name_of(document, axis["path"], axis["values"][index]))
+            yield said(rename_servers(name_of(document, axis["path"], axis["values"][index]), document))
     if cell.servers is not None and not _seeks_load(row):
         yield servers_title(cell.servers, pool_size(document, row.plan, cell.at, cell.servers))

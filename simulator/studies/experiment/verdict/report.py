@@ -12,6 +12,7 @@ from simulator.reports.model import Report, Severity, Value, worst_first
 from simulator.reports.replayed_log import name_refusal, with_planned_log
 from simulator.reports.result import Result
 from simulator.reports.sentences import Statement, counted, joined, listed, quoted
+from simulator.reports.server_names import rename_servers
 from simulator.reports.units import number, time
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Phrase
@@ -48,7 +49,9 @@ def experiment_report(grid: Grid, warnings: Sequence[str] = ()) -> Report:
         outcome=findings[0].kind,
         late_ms=grid.plan.get("late_ms"),
     )
-    return with_planned_log(report, grid.plan["log"], general, _leading(claims)) if "log" in grid.plan else report
+    if "log" in grid.plan:
+        report = with_planned_log(report, grid.plan["log"], general, _leading(claims))
+    return rename_servers(report, grid.document)
 
 
 def headlines(grid: Grid) -> dict[str, Phrase]:

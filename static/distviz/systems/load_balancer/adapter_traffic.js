@@ -5,7 +5,7 @@ import { t } from "../../lib/text.js";
 import { unreachableSign, warningSign } from "./marks/faults.js";
 import { podSigns } from "./marks/pod.js";
 import { versionName } from "./marks/pod_words.js";
-import { condition, faultWords, nameOf } from "./marks/server.js";
+import { condition, faultWords } from "./marks/server.js";
 import { listActions, offers } from "./offers.js";
 import { frontTip, frontsOf } from "./pictures/front_tier.js";
 import { Picture } from "./pictures/fan.js";
@@ -18,7 +18,8 @@ import { frameAt } from "./trace/flow.js";
 import { hasPods, podBands } from "./trace/pods.js";
 import { isListening, serversAt } from "../../trace/servers.js";
 import { Series } from "../../trace/series.js";
-import { deedWords, nodeName, nodesOf, roleOf, stateWord } from "../../stage/actions.js";
+import { deedWords, nodesOf, roleOf, stateWord } from "../../stage/actions.js";
+import { nameOf, nodeName, withNames } from "../../stage/node_names.js";
 import { Body } from "./inspector/content_traffic.js";
 import { METRICS } from "./results/metrics_traffic.js";
 import { keyOf } from "../../stage/key_measure.js";
@@ -113,7 +114,7 @@ export const traffic = {
     chosen: (title) => t("{action} (selected node)", { action: title }),
     none: desk?.system.hasPods ? t("Select a pod or a balancer first: click one, or press N.") : t("Select a server or a balancer first: click one, or press N."),
     uncut: t("This system does not model link failures."),
-    palette: desk?.system.hasPods ? t("Deploy, crash pod-3, charts…") : t("Crash server-3, faster, charts…"),
+    palette: desk?.system.hasPods ? t("Deploy, crash pod-3, charts…") : desk?.system.labels?.size ? t("Crash, faster, charts…") : t("Crash server-3, faster, charts…"),
     quiet: t("No actions or faults yet."),
   }),
 };
@@ -121,7 +122,7 @@ export const traffic = {
 /** The system gets only the actions that apply. `hasPods`: every lane has a Deployment. */
 function prepare(data) {
   const configs = data.runs.map(({ config }) => config ?? {});
-  return { ...data, system: { ...data.system, actions: listActions(data.system, configs), hasPods: configs.every(({ deployment }) => deployment) } };
+  return { ...data, system: { ...withNames(data.system, data.runs), actions: listActions(data.system, configs), hasPods: configs.every(({ deployment }) => deployment) } };
 }
 
 function titleOf(desk, { node, request }) {
@@ -163,7 +164,8 @@ function doubleClick(desk, { node }) {
   return { kind: nodes.some((one) => one?.state === "down") ? "restart" : "crash", target: node };
 }
 
-function log(store, system) {
+function log(store, ofAllLanes) {
+  const system = withNames(ofAllLanes, [store]);
   return withoutRepeatedPods(events(store)).map((row) => ({
     at_ns: row.at_ns, kind: row.what, words: wordsOf(row, system), target: row.target || row.id ? { node: row.target || row.id } : null,
   }));
@@ -185,5 +187,5 @@ function wordsOf(row, system) {
   if (row.pod) return `${nameOf(row)} (${versionName(row)}): ${condition(row)}`;
   const slow = row.slow > 1 ? t("{factor}× slower", { factor: number(row.slow, 2) }) : "";
   const noticed = row.known_down ? t("out of rotation") : "";
-  return [`${row.id}: ${stateOf(row)}`, slow, noticed].filter(Boolean).join(t(", "));
+  return [`${nodeName(system, row.id)}: ${stateOf(row)}`, slow, noticed].filter(Boolean).join(t(", "));
 }

@@ -5,7 +5,8 @@
 // when they apply. Each gets an offer that starts it with one click and one that ends it.
 
 import { t } from "../../lib/text.js";
-import { nodeName, nodesOf, roleOf } from "../../stage/actions.js";
+import { nodesOf, roleOf } from "../../stage/actions.js";
+import { nodeName } from "../../stage/node_names.js";
 import { condition } from "./marks/server.js";
 
 const FOR_PODS = ["deploy", "scale"];

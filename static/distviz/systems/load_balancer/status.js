@@ -21,7 +21,8 @@ import { isListening } from "../../trace/servers.js";
 import { REQUESTS, fewFailures, serviceFindings } from "../../stage/status_line.js";
 import { errorShare } from "../../stage/server_faults.js";
 import { backlogFinding } from "./backlog_finding.js";
-import { faultOf, nameOf } from "./marks/server.js";
+import { faultOf } from "./marks/server.js";
+import { nameOf } from "../../stage/node_names.js";
 import { strategyTitle } from "./marks/strategy.js";
 import { approximate } from "./marks/text.js";
 import { backlogOf } from "./pictures/backlog.js";
@@ -163,7 +164,7 @@ function faultsOf({ servers: everyServer, balancers }, counts) {
     );
   };
   const restart = (node) => ({
-    title: t("Restart {node}", { node: node.id }),
+    title: t("Restart {node}", { node: nameOf(node) }),
     action: { kind: "restart", target: node.id },
   });
   const all = [...balancers, ...servers];

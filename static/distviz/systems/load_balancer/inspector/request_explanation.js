@@ -4,7 +4,7 @@ import { moment, span } from "../../../lib/format.js";
 import { sentences } from "../../../lib/status.js";
 import { t } from "../../../lib/text.js";
 import { serversAt } from "../../../trace/servers.js";
-import { nameOf } from "../marks/server.js";
+import { nameOf } from "../../../stage/node_names.js";
 import { unreachablePeriods, wasUnreachable } from "../trace/hanging.js";
 import { declared } from "../trace/outcomes.js";
 import { hasPods } from "../trace/pods.js";
@@ -67,7 +67,7 @@ function decisiveAttempt(life) {
 
 /** The name of an attempt's server; "" if it has none. */
 export function serverName({ server }, store) {
-  return server === null ? "" : nameOf({ id: `server-${server}`, pod: hasPods(store) });
+  return server === null ? "" : nameOf({ id: `server-${server}`, pod: hasPods(store), name: store.names?.servers[server] });
 }
 
 function serviceTimes({ start, at_server: there, depart }) {

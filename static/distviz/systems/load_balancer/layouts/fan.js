@@ -6,6 +6,7 @@ import { pointOn, sCurve } from "../../../lib/bezier.js";
 const SIDE_BY_SIDE = 470; // in a narrower picture the clients are above the balancer
 const THINNEST_ROW = 7; // if rows would be thinner, each holds several servers
 const THINNEST_POD = 14; // its phase is a sign, which needs more height than a colour
+const NAMED_BOX = { width: 44, height: 14 }; // the least room for a sign and a part of a name
 const TO_HUB = 0.2; // with several balancers: the share of the way to a server that leads to the hub
 
 /**
@@ -29,8 +30,9 @@ const TO_HUB = 0.2; // with several balancers: the share of the way to a server 
  *   scale                how much a large picture enlarges its marks
  *
  * `seating`: the places of pods, see `seatPods`. Without it, server n has the rack's n-th place.
+ * `longestName`: the characters of the longest name that the user has for a server.
  */
-export function fan(count, width, height, balancers = 1, seating = null) {
+export function fan(count, width, height, balancers = 1, seating = null, longestName = 0) {
   const figures = { x: 0, y: 0, width, height: figuresHeight(width, height) };
   const margin = height >= 300 ? 9 : 5;
   const area = {
@@ -53,7 +55,9 @@ export function fan(count, width, height, balancers = 1, seating = null) {
   const gridShare = seating && width >= 300 ? 0.36 : 0.22;
   const rackWidth = needsColumns ? Math.max(boxWidth, width * gridShare) : boxWidth;
   const room = { ...area, x, width: rackWidth };
-  const servers = { ...rack(places, room, 44 * scale, thinnest), ...seating };
+  const forNames = { ...room, width: Math.max(boxWidth, namedWidth(width, longestName)) };
+  const named = longestName > 0 && namedRack(places, forNames, 44 * scale);
+  const servers = { ...(named || rack(places, room, 44 * scale, thinnest)), ...seating };
 
   const yardX = x + servers.width + 7;
   const foot = left.front
@@ -82,6 +86,11 @@ function serverWidth(pictureWidth) {
   if (pictureWidth >= 420) return 122;
   if (pictureWidth >= 300) return 76;
   return pictureWidth >= 220 ? 40 : 24;
+}
+
+/** The width for a name beside a sign and a rate, as far as the yard can spare it. */
+function namedWidth(pictureWidth, characters) {
+  return Math.min(64 + 8 * characters, 0.28 * pictureWidth);
 }
 
 /** A pod's box also has its version, and its phase if there is room. */
@@ -121,11 +130,22 @@ function front(x, side, area, balancers, share) {
 }
 
 /** `count` equal boxes in one column if they fit, else in rows of roughly square cells. */
-function rack(count, { x, y, width, height }, tallest, thinnest = THINNEST_ROW) {
+function rack(count, room, tallest, thinnest = THINNEST_ROW) {
+  const { width, height } = room;
   const columns =
     height / count >= thinnest
       ? 1
       : Math.min(count, Math.ceil(Math.sqrt((count * width) / height)));
+  return inColumns(count, room, tallest, columns);
+}
+
+/** The rack with the fewest columns in which every box can show a name, or null. */
+function namedRack(count, room, tallest) {
+  const columns = Math.ceil(count / Math.floor(room.height / NAMED_BOX.height));
+  return room.width / columns >= NAMED_BOX.width ? inColumns(count, room, tallest, columns) : null;
+}
+
+function inColumns(count, { x, y, width, height }, tallest, columns) {
   const rows = Math.ceil(count / columns);
   const pitch = Math.min(tallest, height / rows);
   return { count, columns, rows, pitch, x, width, y: y + (height - rows * pitch) / 2 };

@@ -4,16 +4,18 @@ import { roundRect } from "../../../lib/canvas.js";
 import { number, percent } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { bars, cross, hatch } from "../../../marks/badge.js";
-import { errorShare, podName } from "../../../stage/server_faults.js";
+import { errorShare } from "../../../stage/server_faults.js";
 import { isRefusing } from "../../../trace/servers.js";
 import { unreachableSign, warningSign } from "./faults.js";
 import { podWords } from "./pod_words.js";
+import { shortenNames } from "./short_names.js";
 import { SMALLEST_TEXT, fitting, perSecond, write } from "./text.js";
 
-/** What people call a server or a balancer. */
-export function nameOf({ id, pod }) {
-  return pod ? podName(id) : id;
-}
+const RATE_BESIDE = 100; // a box this wide has its rate beside the name
+const RATE_WIDTH = 42;
+
+/** The last result of `labelServers` for the names of each run. */
+const keptLabels = new WeakMap();
 
 /** How many times slower than usual a server works: made so, or built so. */
 export function slowness({ slow, speed = 1 }) {
@@ -69,14 +71,33 @@ export function conditionWords(server) {
   return words;
 }
 
-/** Draws `view` = {server, busy: its slots in use, rate: what it is sent per second or null, hitRate: of its cache, if known,
- *  selected, hovered} into `box`. */
+/** A Map from each of the user's `names` to what a `box` shows of it. Empty if no part that tells them apart fits. */
+export function labelServers(context, box, names, theme) {
+  const key = `${box.width}/${box.height}/${theme.font}`;
+  if (keptLabels.get(names)?.key !== key) {
+    const style = { size: labelSize(box), weight: 650 };
+    const room = box.width - insetOf(box) - 2 - (box.width >= RATE_BESIDE ? RATE_WIDTH : 0);
+    const named = names.filter(Boolean);
+    const labels = named.length && isLabelled(box) && shortenNames(named, (text) => fitting(context, [text], room, style, theme));
+    keptLabels.set(names, { key, labels: new Map(labels ? named.map((name, index) => [name, labels[index]]) : []) });
+  }
+  return keptLabels.get(names).labels;
+}
+
+const isLabelled = (box) => box.height >= SMALLEST_TEXT && box.width >= 22;
+const isSigned = (box) => !isLabelled(box) || box.width >= 34;
+const signSize = (box) => Math.min(4.5, box.height * 0.28, box.width * 0.28);
+const insetOf = (box) => (isSigned(box) ? 10 + 2 * signSize(box) : 5);
+const labelSize = (box) => Math.min(box.width > 140 ? 14 : 11.5, box.height * 0.6 + 3);
+
+/** Draws `view` = {server, label: its name in the box, if it has one, busy: its slots in use, rate: what it is sent per second or null,
+ *  hitRate: of its cache, if known, selected, hovered} into `box`. */
 export function drawServer(context, box, view, theme) {
   const { server, busy } = view;
   const off = OFF.includes(server.state);
   const fault = faultOf(server);
   const slow = !off && slowness(server) > 1;
-  const labelled = box.height >= SMALLEST_TEXT && box.width >= 22;
+  const labelled = isLabelled(box);
   const faulty = off || slow || fault !== "" || server.state === "paused";
   const colour = server.state === "down" || fault ? theme.failed : slow ? theme.unknown : faulty ? theme.stopped : null;
   context.globalAlpha = server.state === "removed" ? 0.4 : 1;
@@ -92,10 +113,9 @@ export function drawServer(context, box, view, theme) {
   context.stroke();
   context.setLineDash([]);
   if (server.state === "draining") hatch(context, box, theme.line2);
-  const size = Math.min(4.5, box.height * 0.28, box.width * 0.28);
-  const signed = !labelled || box.width >= 34;
-  if (signed) drawSign(context, box.x + (labelled || box.width > 3 * box.height ? 6 + size : box.width / 2), box.y + box.height / 2, size, server, busy, theme);
-  if (labelled) drawLabel(context, box, signed ? 10 + 2 * size : 5, view, solid ? theme.surface : colour, theme);
+  const size = signSize(box);
+  if (isSigned(box)) drawSign(context, box.x + (labelled || box.width > 3 * box.height ? 6 + size : box.width / 2), box.y + box.height / 2, size, server, busy, theme);
+  if (labelled) drawLabel(context, box, insetOf(box), view, solid ? theme.surface : colour, theme);
   if (!off && view.hitRate >= 0) drawHitBar(context, box, view.hitRate, solid ? theme.surface : theme.accent);
   context.globalAlpha = 1;
   drawFocus(context, box, view, theme);
@@ -129,20 +149,21 @@ export function drawHitBar(context, { x, y, width, height }, share, colour) {
   context.fillRect(x + inset, y + height - thickness - 0.5, (width - 2 * inset) * share, thickness);
 }
 
-function drawLabel(context, box, inset, { server, rate, hitRate }, colour, theme) {
-  const size = Math.min(box.width > 140 ? 14 : 11.5, box.height * 0.6 + 3);
+function drawLabel(context, box, inset, { server, label, rate, hitRate }, colour, theme) {
+  const size = labelSize(box);
+  const names = server.name ? [label ?? ""] : [server.id, shortId(server.id)];
   const style = { size, weight: colour ? 650 : 450, colour: colour ?? theme.ink };
   const room = box.width - inset - 2;
   // Regular type is narrower than bold, and the solid box stands out enough.
-  if (faultOf(server) && !fitting(context, [server.id], room, style, theme)) style.weight = 450;
+  if (faultOf(server) && !fitting(context, [names[0]], room, style, theme)) style.weight = 450;
   const hits = hitRate >= 0 && !OFF.includes(server.state) ? hitTexts(hitRate) : null;
   const hitsBelow = hits && box.height >= 2.4 * size;
   const y = box.y + box.height / 2 + 0.5 - (hitsBelow ? 0.6 * size : 0);
   const quietly = { ...style, size: size - 0.5, colour: colour ?? theme.ink3 };
   if (hitsBelow) write(context, fitting(context, hits, room, quietly, theme), box.x + inset, y + 1.1 * size, quietly, theme);
   const hasRate = rate !== null && rate !== undefined;
-  const rateBelow = hasRate && !hits && box.width < 100 && box.height >= 26;
-  const used = write(context, fitting(context, [server.id, shortId(server.id)], room, style, theme), box.x + inset, rateBelow ? y - 6 : y, style, theme);
+  const rateBelow = hasRate && !hits && box.width < RATE_BESIDE && box.height >= 26;
+  const used = write(context, fitting(context, names, room, style, theme), box.x + inset, rateBelow ? y - 6 : y, style, theme);
   const texts = hits && !hitsBelow ? hits : hasRate && [perSecond(rate)];
   if (!texts) return;
   const quiet = { ...quietly, align: rateBelow ? "left" : "right" };

@@ -12,6 +12,9 @@ const LINE_HEIGHT = 1.25;
 const WORDS =
   /\s*（?(?:[\p{Script=Han}][，。：；、）]?|[^\s（\p{Script=Han}]+(?: (?:[mµn]?s|min|h|%)(?![a-z]))?)/gu;
 
+/** Where a word that is longer than a line may break: after a hyphen, and within a host name. */
+const BREAKS = /(?<=-)|(?<=[._])(?=\p{L})/u;
+
 /** Sets the font of `style` = {size, weight}. */
 export function setFont(context, { size, weight = 400 }, theme) {
   context.font = `${weight} ${Math.max(SMALLEST_TEXT, size)}px ${theme.font}`;
@@ -53,7 +56,7 @@ export function block(context, paragraphs, { width, height = Infinity }, theme) 
     if (words.some((word) => !unbroken(context, word, width)))
       setFont(context, Object.assign(style, { weight: 400 }), theme);
     for (const word of words.flatMap(
-      (whole) => unbroken(context, whole, width) ?? whole.split(/(?<=-)/),
+      (whole) => unbroken(context, whole, width) ?? whole.split(BREAKS),
     )) {
       if (lines.at(-1) && textWidth(context, lines.at(-1) + word) > width)
         lines.push(word.trimStart());

@@ -21,7 +21,7 @@ import {
 } from "../layouts/fan.js";
 import { BREAK_AT, wireBreak } from "../marks/faults.js";
 import { drawPod } from "../marks/pod.js";
-import { drawServer, faultOf, isFailing } from "../marks/server.js";
+import { drawServer, faultOf, isFailing, labelServers } from "../marks/server.js";
 import { write } from "../marks/text.js";
 import { flowAt, frameAt, longestHop } from "../trace/flow.js";
 import { hangOf, hangingAt, unreachablePeriods } from "../trace/hanging.js";
@@ -106,7 +106,9 @@ export class Picture {
     const { width, height, theme } = this;
     const [wires, nodes] = this.contexts;
     const seating = hasPods(view.store) ? seatPods(shown, view.store, view.stores) : null;
-    const layout = fan(shown.servers.length, width, height, shown.balancers.length, seating);
+    const { servers, balancers } = shown;
+    const longestName = Math.max(0, ...servers.map(({ name }) => name?.length ?? 0));
+    const layout = fan(servers.length, width, height, balancers.length, seating, longestName);
     this.layout = layout;
     const scene = sceneOf(shown, view);
     wires.clearRect(0, 0, width, height);
@@ -261,9 +263,12 @@ function longestQueueIn(stores, t_ns, kind) {
 
 function drawServers(context, layout, { shown, store, flow, marked }, theme) {
   const hitRates = hitRatesAt(store, shown.t_ns);
+  const labels =
+    store.names && labelServers(context, boxAt(layout.servers, 0), store.names.servers, theme);
   shown.servers.forEach((server, index) => {
     const view = {
       server,
+      label: labels?.get(server.name),
       busy: shown.busy[index],
       rate: flow.rates?.[index],
       hitRate: hitRates?.shares[index] ?? NaN,

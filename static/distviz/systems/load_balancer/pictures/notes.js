@@ -6,7 +6,8 @@ import { isRefusing } from "../../../trace/servers.js";
 import { rowOf, rowY } from "../layouts/fan.js";
 import { SHOWS_PHASE } from "../marks/pod.js";
 import { isRoutine } from "../marks/pod_words.js";
-import { conditionWords, faultOf, nameOf, slowness } from "../marks/server.js";
+import { conditionWords, faultOf, slowness } from "../marks/server.js";
+import { nameOf } from "../../../stage/node_names.js";
 import { approximate, block, rateText, writeBlock } from "../marks/text.js";
 import { outcomeTitle } from "../trace/outcomes.js";
 
