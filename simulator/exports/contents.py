@@ -9,7 +9,7 @@ from simulator.exports.tables import compact_json
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.play import Playing
-from simulator.scenarios.server_names import label_servers
+from simulator.scenarios.server_names import name_requests
 from simulator.stage.data import JsonObject, RunData
 from simulator.stage.run_names import read_named
 
@@ -26,14 +26,10 @@ class Column(Protocol):
 
 
 def requests(run: RunData, prepare: Prepare) -> Iterator[JsonObject]:
-    """Every request to a load balancer. If the scenario has the user's names for its servers, the last column is `server_name`."""
+    """Every request to a load balancer."""
     _require(run, "traffic", N_("Individual requests can be exported after the run has finished."))
-    rows, named = _rows(prepare().columns("requests")), read_named(run.document)
-    if named is None:
-        yield from rows
-        return
-    names = label_servers([named])
-    yield from (row | {"server_name": names.get(str(row["server"]))} for row in rows)
+    blocks, named = prepare().columns("requests"), read_named(run.document)
+    yield from _rows(name_requests(blocks, named) if named else blocks)
 
 
 def messages(run: RunData, prepare: Prepare) -> Iterator[JsonObject]:

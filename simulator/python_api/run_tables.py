@@ -8,19 +8,25 @@ from simulator.engine.system import System
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table
 from simulator.rendering.told import told
+from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.play import Playing
+from simulator.scenarios.server_names import name_requests
 
 Reader = Callable[[Playing], Table]
 OPERATION_COLUMNS = ("id", "client", "f", "key", "value", "result", "outcome", "invoked_ns", "completed_ns")
 MAX_EXPLAINED_EVENTS = 1_000_000
 
 
-def readers(facts: System) -> dict[str, Reader]:
-    """The tables that a system has, by name."""
+def readers(document: ScenarioDocument) -> dict[str, Reader]:
+    """The tables that a run of this scenario has, by name."""
+    facts = document.facts
     if facts.kernel == "traffic":
-        return {"series": _series, "requests": lambda playing: _with_latency(playing, "requests")}
+        return {
+            "series": _series,
+            "requests": lambda playing: Table.from_blocks(name_requests(_add_latency(playing, "requests"), document)),
+        }
     if facts.compiled:
-        return {"series": _series, "requests": lambda playing: _with_latency(playing, "calls")}
+        return {"series": _series, "requests": lambda playing: Table.from_blocks(_add_latency(playing, "calls"))}
     return {"series": _series, "messages": lambda playing: _messages(playing, facts), "operations": _operations}
 
 
@@ -58,13 +64,10 @@ def _series(playing: Playing) -> Table:
     return Table.from_blocks(blocks())
 
 
-def _with_latency(playing: Playing, table: str) -> Table:
-    def blocks() -> Iterator[dict[str, Sequence[object]]]:
-        for block in playing.columns(table):
-            times = zip(block["sent_ns"], block["done_ns"], strict=True)
-            yield {**block, "latency_ms": [None if sent is None or done is None else (done - sent) / 1e6 for sent, done in times]}
-
-    return Table.from_blocks(blocks())
+def _add_latency(playing: Playing, table: str) -> Iterator[dict[str, Sequence[object]]]:
+    for block in playing.columns(table):
+        times = zip(block["sent_ns"], block["done_ns"], strict=True)
+        yield {**block, "latency_ms": [None if sent is None or done is None else (done - sent) / 1e6 for sent, done in times]}
 
 
 def _messages(playing: Playing, facts: System) -> Table:

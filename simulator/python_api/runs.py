@@ -139,7 +139,7 @@ class Run(Outcome):
     @property
     def table_names(self) -> list[str]:
         """The names that `table` accepts for this system."""
-        return ["metrics", *run_tables.readers(self.scenario.document.facts), *self._stored_tables]
+        return ["metrics", *run_tables.readers(self.scenario.document), *self._stored_tables]
 
     def table(self, name: str) -> Table:
         """One of `table_names`."""
@@ -151,7 +151,7 @@ class Run(Outcome):
         if name in SUMMARY_TABLES:
             return Table.from_rows(map(flattened, self._stored_tables[name]))
         if name not in self._tables:
-            self._tables[name] = self._again(run_tables.readers(self.scenario.document.facts)[name])
+            self._tables[name] = self._again(run_tables.readers(self.scenario.document)[name])
         return self._tables[name]
 
     @property

@@ -10,6 +10,7 @@ from simulator.routes.fields import Integer, JsonObject, Key, Nanoseconds, Numbe
 from simulator.routes.request import Request
 from simulator.scenarios.document import MAX_SEED
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import ServerNames
 
 MIN_LANES, MAX_LANES = 2, 4
 
@@ -90,6 +91,7 @@ class Lane(Request):
     title: Text = Field(min_length=1, max_length=100)
     config: JsonObject = Field(default_factory=dict)
     actions: Omittable[list[JournalAction]] = Field(None, description=N_("Actions that replace those of the scenario in this lane."))
+    server_names: Omittable[ServerNames] = Field(None, description=N_("The names of this lane's servers, if it runs an edited file."))
 
 
 class NewComparison(FromScenario):

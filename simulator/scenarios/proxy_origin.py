@@ -85,6 +85,17 @@ class StoredRoute(Part):
     is_fixed: bool = Field(default=False, exclude_if=not_)
 
 
+ServerNames = Annotated[list[Word | None], Field(max_length=1000)]
+"""In the order of the servers' ids. None: it has no name."""
+
+
+class LaneNames(Part):
+    """The names of a lane that runs an edit of the file. groups: its option `servers`, from which later changes are followed."""
+
+    servers: ServerNames
+    groups: list[dict[str, UncheckedJson]] = Field(max_length=100)
+
+
 class Names(Part):
     """The user's own words for the pool, for each server, and for each route: the main one, and then those of the option `routes`.
 
@@ -94,6 +105,7 @@ class Names(Part):
     pool: Word
     servers: list[Word] = Field(default_factory=list, max_length=1000)
     routes: list[Word] = Field(default_factory=list, max_length=100)
+    lane: LaneNames | None = Field(default=None, exclude_if=not_)
 
 
 class ProxyOrigin(Part):

@@ -1,13 +1,14 @@
 """Finds the user's name for each simulated server, also after the scenario's servers were changed."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import cast
 
-from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.proxy_origin import ProxyOrigin
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.proxy_origin import ProxyOrigin, ServerNames
 
 Group = Mapping[str, object]
+Columns = Mapping[str, Sequence[object]]
 
 _LOG_ADDRESSES = ("nginx", "envoy")
 """Their logs have the address that a host name resolved to."""
@@ -25,7 +26,7 @@ def label_servers(lanes: Sequence[ScenarioDocument]) -> dict[str, str]:
     named = [name_servers(document) for document in lanes]
     if not any(named):
         return {}
-    ids = [{index: f"server-{index}" for index in range(count_servers(document))} for document in lanes]
+    ids = [{index: f"server-{index}" for index in range(_count_servers(document))} for document in lanes]
     labels = [unnamed | names for unnamed, names in zip(ids, named, strict=True)]
     return {
         f"server-{index}": " / ".join(dict.fromkeys(lane[index] for lane in labels if index in lane))
@@ -33,9 +34,11 @@ def label_servers(lanes: Sequence[ScenarioDocument]) -> dict[str, str]:
     }
 
 
-def count_servers(document: ScenarioDocument) -> int:
-    """How many a load balancer's run begins with."""
-    return sum(cast(int, group["count"]) for group in _read_groups(document.config))
+def name_requests(blocks: Iterable[Columns], document: ScenarioDocument) -> Iterator[Columns]:
+    """The columns of a run's requests, and after them `server_name` if the scenario has the user's names."""
+    has_names, labels = bool(document.proxy and document.proxy.names), label_servers([document])
+    for block in blocks:
+        yield {**block, "server_name": [labels.get(str(server)) for server in block["server"]]} if has_names else block
 
 
 def name_servers(document: ScenarioDocument) -> dict[int, str]:
@@ -45,11 +48,31 @@ def name_servers(document: ScenarioDocument) -> dict[int, str]:
     origin = document.proxy
     if origin is None or origin.names is None or document.system != "load_balancer":
         return {}
-    in_file, simulated = _read_groups(origin.options), _read_groups(document.config)
+    lane, simulated = origin.names.lane, _read_groups(document.config)
+    in_file = _read_groups({"servers": lane.groups} if lane else origin.options)
     if document.recordings() and _is_pairing_guessed(origin, in_file):
         return {}
-    names = _number_repeats(origin.names.servers)
-    return {index: names[place] for place, index in _pair(in_file, simulated) if place < len(names)}
+    names = lane.servers if lane else _number_repeats(origin.names.servers)
+    return {index: name for place, index in _pair(in_file, simulated) if place < len(names) and (name := names[place])}
+
+
+def list_names(document: ScenarioDocument) -> ServerNames:
+    """`name_servers` for each server with which a run begins."""
+    names = name_servers(document)
+    return [names.get(index) for index in range(_count_servers(document))]
+
+
+def name_lane(document: ScenarioDocument, servers: ServerNames | None) -> ScenarioDocument:
+    """The scenario of a lane with these names, if it has any. Its options do not show which of several equal servers an edit removed."""
+    origin = document.proxy
+    if servers is None or origin is None or origin.names is None:
+        return document
+    names = origin.names.model_dump() | {"lane": {"servers": servers, "groups": _read_groups(document.config)}}
+    return parse(document.document() | {"proxy": origin.model_dump(mode="json") | {"names": names}})
+
+
+def _count_servers(document: ScenarioDocument) -> int:
+    return sum(cast(int, group["count"]) for group in _read_groups(document.config))
 
 
 def _number_repeats(names: Sequence[str]) -> list[str]:

@@ -4,7 +4,7 @@ from simulator.importers.deferred import proxies
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.document_json import ScenarioJson
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.server_names import count_servers, name_servers
+from simulator.scenarios.server_names import list_names
 from simulator.scenarios.stored_documents import parse_stored
 from simulator.stage.json_types import NamesJson, StageSummary
 
@@ -30,5 +30,4 @@ def name_changes(summary: StageSummary | None, document: ScenarioDocument | None
 def names_json(document: ScenarioDocument) -> NamesJson:
     """The names of a result of `read_named`."""
     assert document.proxy and document.proxy.names
-    names = name_servers(document)
-    return {"pool": document.proxy.names.pool, "servers": [names.get(index) for index in range(count_servers(document))]}
+    return {"pool": document.proxy.names.pool, "servers": list_names(document)}

@@ -67,7 +67,7 @@ def test_the_owner_sees_names_on_the_stage_in_a_branch_and_in_results(page):
     page.wait_for_url(lambda url: run["id"] not in url)
     assert wait_until_done(page, f"/api/runs/{run_id(page)}/")["journal"][0]["target"] == "server-0"
     for view, host in (("Log", hosts[1]), ("Results", hosts[2])):
-        page.get_by_role("tab", name=view).click()
+        page.get_by_role("tab", name=view, exact=True).click()
         expect(page.get_by_role("tabpanel")).to_contain_text(host)
         assert not ID.search(read_page(page)), view
 

@@ -73,6 +73,8 @@ def test_the_lanes_have_the_playbacks_options_and_faults(visitor, log):
     assert [run.document["config"] for run in runs] == [read_cell(cell.scenario).config for cell in played.cells]
     targets = [[action["target"] for action in run.document["actions"] if action["at_ns"] == 10**9] for run in runs]
     assert targets == [["server-2"], ["server-1"]]
+    original, edited = (run["names"]["servers"] for run in made["runs"])
+    assert (original[0], edited) == ("10.0.1.1:80", original[1:])
     assert ([run.seed for run in runs], reply["at_ns"]) == ([2, 2], 5 * 10**9)
 
 

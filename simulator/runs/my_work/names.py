@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from simulator.engine.system import find_system
 from simulator.engine.words import N_
 from simulator.rendering.told import said
+from simulator.reports.server_names import rename_servers
 from simulator.reports.units import number, time
 from simulator.runs import Phrase
 from simulator.runs.models import Comparison, Experiment, Hunt, Run
@@ -12,6 +13,7 @@ from simulator.runs.my_work.models import Category, Role, WorkItem
 from simulator.runs.studies.stores.opening import name_task_study
 from simulator.scenarios.document import parse
 from simulator.stage.lane_titles import lane_title
+from simulator.stage.run_names import read_named
 from simulator.stage.systems import chosen_of
 from simulator.studies.experiment.exports.presentation import axes_json
 from simulator.studies.hunt.verdict import action_words
@@ -21,11 +23,11 @@ NAMES = {Role.SCENARIO: N_("Saved scenario"), Role.RECORDING: N_("Imported log")
 
 def name_of(item: WorkItem, lanes: Sequence[Run]) -> str:
     """lanes: the runs on its stage, if it has one. Raises Mistake if an experiment's system is gone."""
-    subject = item.subject
+    subject, named = item.subject, [document for lane in lanes if (document := read_named(lane.document))]
     if item.role == Role.BRANCH and lanes[0].journal:
-        return said(action_name(lanes[0].document["system"], lanes[0].journal[-1]))
+        return said(rename_servers(action_name(lanes[0].document["system"], lanes[0].journal[-1]), *named))
     if isinstance(subject, Comparison):
-        titles = (lane_title(lane.lane_title, lane.document["config"]) for lane in lanes)
+        titles = (rename_servers(lane_title(lane.lane_title, lane.document["config"]), *named) for lane in lanes)
         return said(Phrase(N_("Comparison: {lanes}"), lanes=said(Phrase(N_(", "))).join(titles)))
     if isinstance(subject, Run):
         return said(_run(subject, item.category))

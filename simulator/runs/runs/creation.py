@@ -28,6 +28,7 @@ from simulator.runs.program_runs import storage as program_storage
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
 from simulator.inputs.documents import checked_journal
 from simulator.runs.runs.recompute import came_from
+from simulator.scenarios.server_names import name_lane
 from simulator.runs.runs.sharing import loans, release, share
 from simulator.runs.write_turns import write_turn
 from simulator.scenarios.action_validation import check_action
@@ -110,14 +111,14 @@ def cancel(run: Run, who: Who) -> None:
 
 def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Scenario | None = None,
                       seed: int | None = None, visibility: str = Visibility.PRIVATE) -> Comparison:
-    """A Run for each of `lanes` ({"title", "config": what differs, optionally "actions"}), on the same seed, arrivals and demands."""
+    """A Run for each of `lanes` ({"title", "config": what differs, optionally "actions" and "server_names"}), on the same seed and traffic."""
     needs_create(who)
     whole = parse(without_pools(document))
     refuse_program(whole)
     if not 2 <= len(lanes) <= MAX_LANES:
         raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=MAX_LANES))
-    setups = ((lane["title"], with_config(whole, lane["config"], f"lanes.{number}.config", lane.get("actions")))
-              for number, lane in enumerate(lanes))
+    documents = (with_config(whole, lane["config"], f"lanes.{number}.config", lane.get("actions")) for number, lane in enumerate(lanes))
+    setups = ((lane["title"], name_lane(setup, lane.get("server_names"))) for lane, setup in zip(lanes, documents, strict=True))
     return compare_setups(whole, setups, who, scenario, seed, visibility)
 
 

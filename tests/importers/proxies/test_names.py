@@ -113,7 +113,9 @@ def test_a_proxy_with_its_defaults_has_no_names():
 def test_a_report_names_the_server_of_a_fault(shop):
     crash = {"at_ns": 11 * 10**9, "kind": "crash", "target": "server-1"}
     named = parse(shop.document() | {"duration_s": 20, "actions": [crash]})
-    report, hidden = (distviz.simulate(document.document()).report for document in (named, hide_names(named)))
+    run, nameless = (distviz.simulate(document.document()) for document in (named, hide_names(named)))
+    report, hidden = run.report, nameless.report
+    assert {(row["server"], row["server_name"]) for row in run.requests} >= {("server-0", ONE), ("server-1", TWO)}
     row = report.table("servers").rows[1]
     assert (row.name, row.id) == (TWO, "server-1")
     assert TWO in " ".join(report.assumptions) and "server-1" in " ".join(hidden.assumptions)

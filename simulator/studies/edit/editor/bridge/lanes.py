@@ -7,6 +7,7 @@ from pydantic_core import to_jsonable_python
 
 from simulator.reports.language import gettext
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.server_names import list_names
 from simulator.studies.edit.editor.bridge.scenarios import describe_upload, export_scenario
 from simulator.studies.edit.editor.playback import plan_playback
 from simulator.studies.edit.editor.session import Body, Replies, Session
@@ -30,9 +31,12 @@ def prepare_lanes(session: Session, body: Body) -> Replies:
 
 
 def _list_lanes(original: ScenarioDocument, edited: ScenarioDocument) -> list[dict[str, object]]:
-    """The edited lane has its own actions, because an edit can renumber the servers."""
+    """The edited lane has its own actions and names, because an edit can renumber the servers."""
     config = _restate_defaults(original.config, edited.config, edited.options)
-    return [{"title": gettext("Original")}, {"title": gettext("Edited"), "config": config, "actions": edited.document()["actions"]}]
+    lane: dict[str, object] = {"title": gettext("Edited"), "config": config, "actions": edited.document()["actions"]}
+    if edited.proxy:
+        lane["server_names"] = list_names(edited)
+    return [{"title": gettext("Original")}, lane]
 
 
 def _restate_defaults(old: Mapping[str, JsonValue], new: Mapping[str, JsonValue], options: BaseModel) -> dict[str, JsonValue]:
