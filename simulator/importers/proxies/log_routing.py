@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from functools import cached_property
 
+from simulator.importers.proxies.backtracking import Budget
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.routing import Choice, Kind, Request, Route
 from simulator.importers.proxies.selection import Selection, is_ip_address
@@ -30,6 +31,7 @@ class LogRouting:
 
     def __init__(self, product: ProductKey, configuration: Configuration) -> None:
         self._product, self._configuration = product, configuration
+        self._budget = Budget()
         self._numbers: dict[Choice, int] = {}
         self._alike: dict[str, dict[int, int]] = {}
         self._settings: dict[tuple[str, int | None], str] = {}
@@ -45,7 +47,8 @@ class LogRouting:
 
     def number_choice(self, host: str, target: str, method: str) -> int:
         """Equal for requests that the rules treat alike. Without a target, every route is possible."""
-        choice = self._configuration.choose_route(Request(host, target, method)) if target else self._any_route
+        with self._budget.cover_request():
+            choice = self._configuration.choose_route(Request(host, target, method)) if target else self._any_route
         return self._numbers.setdefault(choice, len(self._numbers))
 
     def find_position(self, pool: str, request: Request) -> int | None:

@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
 from math import comb, prod
 
+from simulator.importers.proxies.backtracking import spend_steps
 from simulator.importers.proxies.matching import RuleIndex, Truth, compile_regex, find_literal_start
 
 Captures = dict[str, str | None]
 """By number or by name, in lower case. None: not known."""
 
-_MAX_STEPS = 1_000_000
 _MAX_LABELS = 20
 _ASCII = {r"\d": "[0-9]", r"\D": "[^0-9]", r"\w": "[0-9A-Za-z_]", r"\W": "[^0-9A-Za-z_]", r"\<": "<", r"\>": ">"}
 _ATOM = re.compile(r"\\.|\[\^?\]?(?>\[:\w++:\]|\\.|[^\]])*+\]?", re.S)
@@ -19,7 +19,8 @@ _POSSESSIVE = re.compile(r"[*+?}]\+")
 _UNBOUNDED = re.compile(r"\)[*+{]|\(\?[a-z]*x|\(\?#|\{,")
 """A repeated group, syntax that could hide one, or a count that PCRE takes literally."""
 _SET_OPERATION = re.compile(r"&&|--|~~|.\[(?!:)")
-_ENDS_AT_SLASH = re.compile(r"(?<!\\)(?:\[\^/\]|\\[dw])[*+]\)?[/$](?![*?{])")
+_HAS_ONE_END = re.compile(r"(?<!\\)(?:(?:\[\^/\]|\\[dw])[*+]\)?[/$](?![*?{])|\.[*+]\)?\$?\Z)")
+"""A repetition that can end only at the next slash, or that takes the rest of the text."""
 
 
 class Pattern:
@@ -78,7 +79,7 @@ class Pattern:
     @cached_property
     def _choices(self) -> tuple[int, int]:
         """The repetitions that can end anywhere, and the combinations of alternatives and optional parts."""
-        repetitions = len(re.findall(r"[*+{]", _ATOM.sub("_", _ENDS_AT_SLASH.sub("_", self._source))))
+        repetitions = len(re.findall(r"[*+{]", _ATOM.sub("_", _HAS_ONE_END.sub("_", self._source))))
         alternatives = prod(chunk.count("|") + 1 for chunk in self._skeleton.split("("))
         is_anchored = self._source.startswith("^") and (bool(self.start) or alternatives == 1)
         return repetitions + (not is_anchored), alternatives << len(re.findall(r"(?<![(*+])\?", self._skeleton))
@@ -92,7 +93,7 @@ class Pattern:
         if self._backtracking is None:
             return None
         repetitions, combinations = self._choices
-        return self._backtracking if comb(len(text) + repetitions, repetitions) * combinations <= _MAX_STEPS else None
+        return self._backtracking if spend_steps(comb(len(text) + repetitions, repetitions) * combinations) else None
 
 
 class PatternList:
