@@ -10,6 +10,7 @@ from simulator.engine.words import N_
 from simulator.importers.compose.document import parsed
 from simulator.importers.decoding import Limits, decoded
 from simulator.importers.diagram.common import Json, name_list, shortened
+from simulator.importers.kubernetes.numbers import find_invalid_number
 from simulator.importers.report.entries import Finding
 from simulator.importers.report.fields import field, mark, tracked
 from simulator.importers.workload_kinds import WORKLOADS
@@ -172,6 +173,10 @@ def _of_text(text: str, budget: Budget) -> list[Manifest]:
     found = [manifest for document in documents for manifest in list_manifests(document)]
     if any(map(has_placeholder, found)):
         raise unrendered
+    for manifest in found:
+        if invalid := find_invalid_number(manifest.kind, manifest.body):
+            place = f"{manifest.kind} {shortened(manifest.name)}"
+            raise Mistake("file", Phrase(N_("{place}: {cause}"), place=place, cause=invalid.cause))
     return [replace(manifest, body=tracked(manifest.body)) for manifest in found]
 
 

@@ -3,9 +3,11 @@
 import re
 
 MIN_CPUS = 0.001
-_QUANTITY = re.compile(r"\+?(\d{1,20}\.?\d{0,20}|\.\d{1,20})(?:([eE][+-]?\d{1,2})|([KMGTPE]i|[mkMGTPE]))?", re.A)
+_QUANTITY = re.compile(r"\+?(\d{1,20}\.?\d{0,20}|\.\d{1,20})(?:([eE][+-]?\d{1,2})|([KMGTPE]i|[numkMGTPE]))?", re.A)
 _FACTORS = {
     "": 1.0,
+    "n": 1e-9,
+    "u": 1e-6,
     "m": 0.001,
     **{prefix: 1000.0**power for power, prefix in enumerate("kMGTPE", 1)},
     **{f"{prefix}i": 1024.0**power for power, prefix in enumerate("KMGTPE", 1)},

@@ -7,6 +7,9 @@ from simulator.importers.report.reason import Reason
 UNSELECTED = N_("No Service in the manifests selects its pods. If it gets requests, add its Service, and its Ingress or HTTPRoute.")
 MANIFEST_REASONS = {
     "front_end": Reason("used", N_("The front end is {name}.")),
+    "long_time": Reason(
+        "approximated", N_("This field is in seconds, not milliseconds. Check the value: only {value} s of it are simulated."), True
+    ),
     "unvalidated": Reason(
         "approximated",
         N_("The model of {name} follows its documentation and source code. It was not validated against real rollouts."),

@@ -53,9 +53,19 @@ def locate_unpaired(text: str, line: int) -> int:
 
 def syntax_error(file: str, line: int, cause: str) -> Mistake:
     """An error at a line. It never quotes the line, which may hold a secret."""
-    return Mistake("file", Phrase(N_("{place}: {cause}"), place=place_of(file, line), cause=Phrase(cause)))
+    phrase = cause if isinstance(cause, Phrase) else Phrase(cause)
+    return Mistake("file", Phrase(N_("{place}: {cause}"), place=place_of(file, line), cause=phrase))
 
 
 def place_of(file: str, line: int) -> Phrase:
     """A line of the main file or of an included file."""
     return Phrase(N_("{file}, line {line}"), file=file, line=line) if file else Phrase(N_("Line {line}"), line=line)
+
+
+def find_place(phrase: Phrase, file: str = MAIN) -> tuple[str, int] | None:
+    """The file and the line that an error names, if any. file: the one that an enclosing sentence names."""
+    file = phrase.values.get("file", file)
+    if isinstance(line := phrase.values.get("line"), int):
+        return file, line
+    places = (find_place(value, file) for value in phrase.values.values() if isinstance(value, Phrase))
+    return next(filter(None, places), None)

@@ -85,7 +85,7 @@ def test_probes_that_bypass_the_queue_are_not():
     ("kind", "spec", "expected", "warned"),
     [
         ("Deployment", {"strategy": {"type": "Recreate"}, "minReadySeconds": 60}, {"recreate": True, "min_ready_s": 60}, []),
-        ("Deployment", {"paused": True, "minReadySeconds": "soon"}, {}, ["minReadySeconds", "paused"]),
+        ("Deployment", {"paused": True, "minReadySeconds": "${SOON}"}, {}, ["minReadySeconds", "paused"]),
         ("DeploymentConfig", {"strategy": {"type": "Rolling", "rollingParams": {"maxSurge": 3}}}, {"max_surge": 3}, []),
         ("StatefulSet", {"updateStrategy": {"rollingUpdate": {"maxUnavailable": 2}}}, {"max_surge": 0, "max_unavailable": 2}, []),
         ("StatefulSet", {"updateStrategy": {"type": "OnDelete"}}, {"max_surge": 0, "max_unavailable": 1}, ["updateStrategy.type"]),

@@ -1,9 +1,14 @@
 """Hooks that fail, and manifests that a cluster would reject or send no request to."""
 
+from io import BytesIO
+
 import pytest
 
+from simulator.importers.deployments import read_deployment
 from simulator.importers.kubernetes.hooks import HOOK_FAULTS
+from simulator.importers.proxies.source import find_place
 from simulator.scenarios.mistake import Mistake
+from simulator.systems.load_balancer.deployment.timing import find_ready_s
 from tests.importers.proxies.manifests import ALB, deployment, http_route, ingress, list_reasons, load, read, read_text, service, write
 
 pytestmark = pytest.mark.slow
@@ -96,3 +101,42 @@ def test_an_error_leaves_the_other_deployments_readable():
 def test_a_probe_on_another_port_is_reported(port, is_reported):
     document = load(deployment(container={"readinessProbe": {"httpGet": {"port": port}}}), service())
     assert ("probe_port" in list_reasons(document)) == is_reported
+
+
+def probe(**fields):
+    return deployment(container={"readinessProbe": {"tcpSocket": {"port": 8080}, **fields}})
+
+
+AUTOSCALER = {"kind": "HorizontalPodAutoscaler", "metadata": {"name": "other"}, "spec": {"maxReplicas": "many"}}
+
+
+@pytest.mark.parametrize(
+    ("objects", "key"),
+    [
+        ([deployment(replicas=-1)], "replicas"),
+        ([deployment(replicas=2.5)], "replicas"),
+        ([deployment(replicas="three")], "replicas"),
+        ([deployment(minReadySeconds="10s")], "minReadySeconds"),
+        ([deployment(strategy={"rollingUpdate": {"maxSurge": "-25%"}})], "maxSurge"),
+        ([probe(periodSeconds="5m")], "periodSeconds"),
+        ([probe(failureThreshold=-3)], "failureThreshold"),
+        ([deployment(container={"lifecycle": {"preStop": {"sleep": {"seconds": -5}}}})], "seconds"),
+        ([deployment(container={"resources": {"limits": {"cpu": "2 cores"}}})], "cpu"),
+        ([deployment(), AUTOSCALER], "maxReplicas"),
+    ],
+)
+def test_a_number_that_kubernetes_rejects_is_refused(objects, key):
+    text = write(*objects, service())
+    with pytest.raises(Mistake, match=key) as raised:
+        read_text(text)
+    assert f"{key}:" in text.split("\n")[find_place(raised.value.sentence)[1] - 1]
+    with pytest.raises(Mistake, match=key):
+        read_deployment(BytesIO(text.encode()), "kubernetes", "app.yaml")
+
+
+@pytest.mark.parametrize("key", ["initialDelaySeconds", "periodSeconds", "timeoutSeconds"])
+def test_a_time_in_milliseconds_is_warned_of_and_adds_no_hours(key):
+    document = load(probe(**{key: 30_000}), service())
+    assert "long_time" in list_reasons(document)
+    assert find_ready_s(document.options.deployment) < 1000
+    assert "long_time" not in list_reasons(load(probe(**{key: 600}), service()))

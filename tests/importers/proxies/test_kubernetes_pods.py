@@ -187,7 +187,7 @@ def test_every_directive_has_its_line_and_its_path():
 
 def test_a_scenario_has_no_secret_and_its_directives_give_its_options():
     container = script("curl -u admin:hunter2 localhost; sleep 5") | {"env": [{"name": "KEY", "value": "hunter2"}]}
-    container["readinessProbe"] = {"httpGet": {"path": "/hunter2", "host": "hunter2.example.com"}, "periodSeconds": "hunter2"}
+    container["readinessProbe"] = {"httpGet": {"path": "/hunter2", "host": "hunter2.example.com"}, "periodSeconds": "$hunter2"}
     annotations = {f"{NGINX}{name}": "hunter2" for name in ("auth-secret", "upstream-hash-by", "load-balance", "x.hunter2.example.com")}
     document = load(deployment(container=container), service(), ingress(annotations=annotations), make("Secret", "s", {"key": "hunter2"}))
     stored = document.document()

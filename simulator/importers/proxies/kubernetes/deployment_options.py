@@ -1,5 +1,6 @@
 """Derives the option `deployment`. The objects are rebuilt from their directives, and read like those of a diagram."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import cast
@@ -22,7 +23,10 @@ from simulator.systems.load_balancer.config.deployment import MAX_REPLICAS
 
 BUSY_AT_TARGET = 0.5
 """The fraction of a pod's workers that are busy when its CPU usage is at the HPA's target. Example traffic keeps at most a third busy."""
+LONGEST_WAIT_S = 900
+"""A probe's time or minReadySeconds above this is likely meant in milliseconds. It would add only idle hours to a simulated rollout."""
 
+_WAIT = re.compile(r".*(?:Probe\.(?:initialDelay|period|timeout)|minReady)Seconds")
 _OBJECTS = ("deployment", "pod", "container", "sidecar", "hpa")
 _REASONS = {
     "clamped": "clamped",
@@ -65,9 +69,15 @@ def _rebuild(directives: Sequence[Directive]) -> dict[str, object]:
         word = "".join(directive.words[1:2])
         if directive.words[0].endswith(".preStop.exec"):
             node[name] = {"command": ["sleep", word]}
+        elif _is_long_wait(directive):
+            node[name] = LONGEST_WAIT_S
         else:
             node[name] = int(word) if word.isdecimal() else word or mapping(node, name)
     return cast(dict[str, object], _with_lists(tree))
+
+
+def _is_long_wait(directive: Directive) -> bool:
+    return _WAIT.fullmatch(directive.words[0]) is not None and (count(directive.words[-1]) or 0) > LONGEST_WAIT_S
 
 
 def _with_lists(value: object) -> object:
@@ -123,6 +133,10 @@ def _report(reader: Reader, directive: Directive, tree: Fields) -> None:
         reader.skip(directive)
     elif name == "exec" and "liveness" not in path:
         reader.note(directive, "exec_probe")
+    elif _is_long_wait(directive):
+        reader.note(directive, "long_time", value=LONGEST_WAIT_S)
+    elif mark and mark.reason == "clamped" and name.lower().endswith("seconds"):
+        reader.note(directive, "long_time", **mark.values)
     elif mark and mark.reason in _REASONS:
         reader.note(directive, _REASONS[mark.reason], **mark.values)
     else:

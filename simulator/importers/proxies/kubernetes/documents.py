@@ -11,6 +11,7 @@ import yaml
 from simulator.engine.words import N_
 from simulator.importers.kubernetes import gateway_api
 from simulator.importers.kubernetes.manifests import Manifest, has_placeholder, list_manifests
+from simulator.importers.kubernetes.numbers import find_invalid_number
 from simulator.importers.proxies.selection import DataPath
 from simulator.importers.proxies.source import MAIN, syntax_error
 from simulator.importers.proxies.tree import MAX_CHARACTERS
@@ -105,6 +106,8 @@ def _load(document: Document, index: int, budget: Budget) -> Iterator[Manifest]:
     for manifest in list_manifests(body):
         if has_placeholder(manifest):
             raise syntax_error("", find_line(manifest.body), UNRENDERED)
+        if invalid := find_invalid_number(manifest.kind, manifest.body):
+            raise syntax_error("", find_line(invalid.node, invalid.key), invalid.cause)
         yield manifest
 
 
