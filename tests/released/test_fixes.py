@@ -161,3 +161,12 @@ def test_a_stored_stress_test_or_search_starts_a_new_search(server):
     for source in ({"stress_test": kept["stress_tests"]["nginx"]}, {"fix": kept["fixes"]["haproxy"]}):
         id = post(server.client(), "/api/fixes/", source | {"tests": ["none", "errors"], "locks": ["servers"]})["id"]
         assert server.client().get(f"/api/fixes/{id}/").json()["report"], source
+
+
+@copies(since=SINCE, until=SINCE, quick=[], proof=[f"shared-{SINCE}"])
+def test_a_fix_whose_health_check_has_no_path_still_lists_its_directives(server):
+    address = list_addresses(server.release.kept, SEARCH)["haproxy"]
+    for fix in server.client().get(f"{address}results.json").json()["fixes"]:
+        assert fix["lines"][0]["text"].startswith("backend "), fix["lines"]
+        response = request_patch(server.client(), address, fix["key"], server.release.folder / "inputs" / "haproxy.cfg")
+        assert b"--set" not in response.content

@@ -5,10 +5,13 @@ from simulator.importers.proxies.plan import Goal, Plan
 from simulator.importers.proxies.source import place_of
 from simulator.scenarios.mistake import Phrase
 
-_NO_PATH = N_("No HTTP health check is added without a path that your servers answer with 2xx: name one with --set health.path=/healthz.")
+_NO_PATH = N_(
+    "No HTTP health check is added without a path that your servers answer with 2xx. "
+    "Set the scenario's option health.path to one, such as /healthz."
+)
 _NO_HOST = N_(
     "No HTTP health check is added, because the file names no Host to send. If your servers answer a path with 2xx for any Host, "
-    "name it with --set health.path=/healthz."
+    "set the scenario's option health.path to it."
 )
 _UNKNOWN_CHECK = N_("No health check is added, because it would not reach the servers as requests do ({place}). Write one by hand.")
 _UNREAD = N_("No setting is changed, because a definition was not read ({place}). Paste it into this file.")

@@ -39,7 +39,7 @@ UNNAMED = [
 @pytest.mark.parametrize("text", PLAIN)
 def test_a_check_needs_a_path(text, tmp_path):
     assert "/healthz" in patch(text, tmp_path, "health checks")
-    with pytest.raises(Withheld, match=r"--set health\.path="):
+    with pytest.raises(Withheld, match=r"health\.path"):
         patch(text, tmp_path, health=CHECKS | {"path": ""})
 
 

@@ -62,6 +62,7 @@ CUT_OFF = N_(
 EARLIER_SEARCH = N_(
     "An earlier release found this fix, without checking it under open streams, bursts or a broken URL. Search again before you apply it."
 )
+EXAMPLE_PATH = "/YOUR-HEALTH-ENDPOINT"
 IGNORED_COOKIE = N_("Your sticky sessions stay in the file, but were not simulated, so the numbers may be too good.")
 
 
@@ -180,12 +181,17 @@ def _describe_patch(document: ScenarioDocument, applied: Applied) -> tuple[tuple
         IGNORED_COOKIE: misses_cookie(document),
         IGNORED_WEIGHTS: misses_weights(document),
     }
-    try:
-        lines, notes = list_lines(document, config), list_notes(document, config)
-    except Mistake as refusal:  # the fix is from an earlier release
-        return list_option_lines(document.options, applied.config), (refusal.sentence,)
-    warnings = (*(Phrase(text) for text, holds in doubts.items() if holds), *notes)
-    return tuple(DiffLine(line.kind, line.text) for line in lines), warnings
+    warnings = [Phrase(text) for text, holds in doubts.items() if holds]
+    # A fix of an earlier release may get no patch today, such as one whose health check has no path.
+    example = config | {"health": config["health"] | {"path": EXAMPLE_PATH}}
+    for options in (config, example):
+        try:
+            lines, notes = list_lines(document, options), list_notes(document, options)
+        except Mistake as refusal:
+            warnings.insert(0, refusal.sentence)
+        else:
+            return tuple(DiffLine(line.kind, line.text) for line in lines), (*warnings, *notes)
+    return list_option_lines(document.options, applied.config), (warnings[0],)
 
 
 def _warn_of_side_effects(applied: Applied) -> Iterator[str]:
