@@ -4,6 +4,7 @@ import os
 import re
 import sys
 import tarfile
+from codecs import BOM_UTF8
 from collections.abc import Iterator
 from contextlib import contextmanager
 from io import BytesIO
@@ -56,6 +57,9 @@ def _explain_plain_text(file: BinaryIO, name: str) -> Iterator[None]:
     try:
         yield
     except Mistake as error:
+        file.seek(0)
+        if not file.read(_HEAD_BYTES).removeprefix(BOM_UTF8).strip() and not file.read(1):
+            raise InputError("The file is empty.") from None
         if error.field != "file" or error.status == 415 or not _is_plain_text(file, name):
             raise
         raise InputError(

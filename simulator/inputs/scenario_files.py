@@ -2,6 +2,7 @@
 
 import json
 import sys
+from codecs import BOM_UTF8
 from collections.abc import Iterable
 from difflib import get_close_matches
 from importlib import import_module
@@ -68,6 +69,8 @@ def document_in(name: str) -> "RunDocument":
             f"{Path(name).stem} --systems {Path(name).parent}"
         )
     text = sys.stdin.buffer.read() if name == "-" else Path(name).read_bytes()
+    if not text.removeprefix(BOM_UTF8).strip():
+        raise InputError("Standard input is empty." if name == "-" else "The file is empty.")
     if f'"{FORMAT}"'.encode() not in text:
         return {"scenario": loaded(text)}
     try:

@@ -156,6 +156,8 @@ def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -
 def parse_files(files: dict[str, bytes], include_root: Path | None) -> tuple[ProductKey, Configuration]:
     """Parse the main file. An included file that is not among `files` is read from the disk and added to them."""
     text = text_of(io.BytesIO(files[MAIN]))
+    if not text.strip():
+        raise Mistake("file", N_("The file is empty."))
     product, places = product_in(text) or _guess_product(text), Places(text)
     try:
         if product is None:
