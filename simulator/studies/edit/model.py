@@ -34,6 +34,7 @@ class EditCell:
     change: empty unless it is clear. is_provisional: it rests on one seed, and has no `change` yet. cause, detail: as in a StressCell.
     mark: what changed, if the two shares do not show it, such as "more errors". It stands in place of `before`.
     dropped, dropped_before: only in a Deployment's deploy and scale-in, as in a StressCell. The texts of the shares then show them.
+    size: that of the test in this pool, such as "2×, 15 s". Its column has that only if all pools agree.
     """
 
     state: State
@@ -46,6 +47,7 @@ class EditCell:
     mark: str = ""
     dropped: float | None = None
     dropped_before: float | None = None
+    size: str = ""
 
 
 @dataclass(frozen=True, slots=True)

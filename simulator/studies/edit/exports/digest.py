@@ -57,19 +57,24 @@ def describe_facts(result: EditResult) -> str:
 
 
 def describe_conditions(result: EditResult, rows: Sequence[EditRow]) -> str:
-    """The SLO and the traffic of the first row, and what was guessed."""
+    """The SLO and the traffic of the first row, and what was guessed for all pools."""
     if not rows:
         return ""
     conditions = Phrase(N_("{slo}. {traffic}."), slo=rows[0].slo.text, traffic=rows[0].traffic)
     if any((row.slo, row.traffic) != (rows[0].slo, rows[0].traffic) for row in rows):
         conditions = Phrase(N_("{title}: {text}"), title=rows[0].title, text=conditions)
-    guessed = [each.text for each in result.inputs if each.is_guessed]
+    guessed = _list_common_guesses(result)
     inputs = Phrase(N_("Inputs: {inputs}."), inputs=shortlist(guessed)) if guessed else ""
     return joined(conditions, inputs)
 
 
 def list_other_assumptions(result: EditResult) -> list[str]:
     """Those that neither `describe_conditions` nor `describe_facts` names."""
-    named = {each.text for each in result.inputs if each.is_guessed}
+    named = set(_list_common_guesses(result))
     named |= {capitalised(each.text) for each in (result.application.inputs if result.application else ())}
     return [text for text in result.assumptions if text not in named]
+
+
+def _list_common_guesses(result: EditResult) -> list[str]:
+    """The inputs are those of one pool. Among the assumptions, one that another pool does not share has that pool's name."""
+    return [each.text for each in result.inputs if each.is_guessed and each.text in result.assumptions]

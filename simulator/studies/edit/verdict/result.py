@@ -6,9 +6,10 @@ from dataclasses import replace
 from simulator.engine.words import N_
 from simulator.reports.headline import headline
 from simulator.reports.model import Severity
-from simulator.reports.sentences import capitalised, joined, shortlist
+from simulator.reports.sentences import capitalised, joined, listed, shortlist
 from simulator.reports.units import duration, number
 from simulator.scenarios.mistake import Phrase
+from simulator.studies.edit.baseline import PlannedPool
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.model import EditResult
 from simulator.studies.edit.verdict.conditions import describe_conditions, describe_inputs, describe_moves
@@ -23,6 +24,7 @@ from simulator.studies.stress.verdict.application import describe_application
 from simulator.studies.stress.verdict.measures import choose_legend
 
 _BASIS = N_("Both versions get the same requests: {count} runs a cell, in which a fault lasts {fault}.")
+_IN_POOLS = N_("{time} in {pools}")
 
 
 def describe_comparison(comparison: Comparison) -> EditResult:
@@ -30,16 +32,16 @@ def describe_comparison(comparison: Comparison) -> EditResult:
     changes, columns = comparison.list_changes(), list_columns(comparison)
     by_cell = {(pair.pool, pair.test["key"]): change for pair, change in changes}
     rows = tuple(describe_row(comparison, key, columns, by_cell) for key in comparison.edited.pools)
-    details = comparison.baseline.pools[0].details
+    pools = comparison.baseline.pools
     result = EditResult(
         comparison.stage,
         columns,
         rows,
         list_places(comparison.suspects.hunks),
-        Phrase(_BASIS, count=number(details["seeds"]), fault=duration(1000 * details["fault_s"])),
+        _describe_basis(pools),
         choose_legend(has_undecided=False, counts_drops=any(counts_drops(pair.test) for pair in comparison.tests)),
-        describe_inputs(details),
-        application=describe_application(comparison.baseline.pools[0].document),
+        describe_inputs(pools[0].details),
+        application=describe_application(pools[0].document),
     )
     if comparison.stage in ("preview", "table"):
         return result
@@ -62,7 +64,7 @@ def _add_verdict(comparison: Comparison, result: EditResult) -> EditResult:
     is_doubtful = verdict.severity is Severity.OK and any(pool.misses_log for pool in pools)
     return replace(
         result,
-        headline=headline(general if is_simulated or not is_edited else [], [verdict.claim]),
+        headline=headline(general, [verdict.claim]),
         detail=joined(verdict.detail, *moves[:1]),
         severity=Severity.UNDECIDED if is_doubtful else verdict.severity,
         is_regression=is_regression or (None if comparison.stage == "checks" else False),
@@ -71,6 +73,17 @@ def _add_verdict(comparison: Comparison, result: EditResult) -> EditResult:
         focus=verdict.focus,
         deployments=(*describe_migrations(comparison), *describe_rollouts(comparison, result.findings)),
     )
+
+
+def _describe_basis(pools: Sequence[PlannedPool]) -> Phrase:
+    """Each pool has its own number of seeds and duration of a fault."""
+    seeds = sorted({pool.details["seeds"] for pool in pools})
+    count = Phrase(N_("{low} to {high}"), low=number(seeds[0]), high=number(seeds[-1])) if seeds[1:] else number(seeds[0])
+    names: dict[str, list[str]] = {}
+    for pool in pools:
+        names.setdefault(duration(1000 * pool.details["fault_s"]), []).append(pool.name)
+    faults = [Phrase(_IN_POOLS, time=time, pools=shortlist(own)) if len(names) > 1 else time for time, own in names.items()]
+    return Phrase(_BASIS, count=count, fault=listed(faults))
 
 
 def _name_pools(texts: Mapping[str, Sequence[str]]) -> list[str]:

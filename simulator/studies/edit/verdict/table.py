@@ -26,6 +26,7 @@ from simulator.studies.stress.verdict.balancer.grid import OWN_ROW, Grid
 from simulator.studies.stress.verdict.balancer.names import PODS, SERVERS, describe_tests
 from simulator.studies.stress.verdict.measures import choose_state, describe_slo, format_share
 from simulator.studies.stress.verdict.model import StressTest, Value
+from simulator.studies.stress.verdict.pools.overview import merge_tests
 from simulator.studies.study import TaskResult
 
 _TRAFFIC = N_("Traffic: {source}, {rate} requests/s")
@@ -34,6 +35,7 @@ _POOL_TRAFFIC = N_("Traffic: {source}, {rate} requests/s to this pool")
 Changes = Mapping[tuple[str, str], Change]
 """By the keys of the pool and the test."""
 
+_own_tests: WeakKeyDictionary[PoolVariant, tuple[StressTest, ...]] = WeakKeyDictionary()
 _unchanged_rows: WeakKeyDictionary[PoolVariant, EditRow] = WeakKeyDictionary()
 
 
@@ -48,13 +50,10 @@ def build_grid(pool: PoolVariant, outcomes: Sequence[Outcome | None] = ()) -> Gr
 
 
 def list_columns(comparison: Comparison) -> tuple[StressTest, ...]:
-    """The tests of all pools, in the order of the suite, each as the busiest pool has it."""
-    columns: dict[str, StressTest] = {}
-    for pool in comparison.base.pools.values():
-        if any(test["key"] not in columns for test in pool.details["tests"]):
-            columns = {test.key: test for test in describe_tests(build_grid(pool))[0]} | columns
+    """The tests of all pools, in the order of the suite, with what holds for all of them."""
+    columns = merge_tests([_describe_own_tests(pool) for pool in comparison.base.pools.values()])
     order = [test.key for test in (*(OF_PODS if "pods" in comparison.baseline.pools[0].details else ()), *SUITE)]
-    return tuple(sorted(columns.values(), key=lambda test: order.index(test.key) if test.key in order else len(order)))
+    return tuple(sorted(columns, key=lambda test: order.index(test.key) if test.key in order else len(order)))
 
 
 def describe_row(comparison: Comparison, key: str, columns: Sequence[StressTest], changes: Changes) -> EditRow:
@@ -76,6 +75,12 @@ def describe_outcome(outcome: Outcome, budget: float) -> Value:
     return Value(outcome.score.share, outcome.drops.text if outcome.drops else format_share(outcome.score.share, budget))
 
 
+def _describe_own_tests(base: PoolVariant) -> tuple[StressTest, ...]:
+    if base not in _own_tests:
+        _own_tests[base] = describe_tests(build_grid(base))[0]
+    return _own_tests[base]
+
+
 def _get_names(pool: PoolVariant) -> Names | None:
     return pool.document.proxy.names if pool.document.proxy else None
 
@@ -85,6 +90,7 @@ def _build_row(
 ) -> EditRow:
     grid = build_grid(pool, [comparison.outcomes.get(pair.edited.key) for pair in pairs])
     cells = {pair.test["key"]: _describe_cell(comparison, pair, grid, index, changes) for index, pair in enumerate(pairs)}
+    sizes = {test.key: test.detail for test in _describe_own_tests(comparison.base.pools[pool.planned.key])}
     rate = number(significant(pool.traffic_factor * pool.planned.pilot["rate_per_s"], 2))
     servers = counted(sum(group.count for group in pool.config.servers if not group.disabled), PODS if pool.config.deployment else SERVERS)
     source = comparison.baseline.log_name if pool.planned.inputs else Phrase(N_("as stated") if pool.planned.is_stated else N_("example"))
@@ -94,7 +100,7 @@ def _build_row(
         Phrase(N_("{servers} · {rate}/s"), servers=servers, rate=rate),
         describe_slo(pool.planned.objective, pool.details["has_default_slo"]),
         Phrase(_POOL_TRAFFIC if comparison.baseline.pools[1:] else _TRAFFIC, source=source, rate=rate),
-        tuple(cells.get(test.key, EditCell("none")) for test in columns),
+        tuple(replace(cells[test.key], size=sizes[test.key]) if test.key in cells else EditCell("none") for test in columns),
     )
 
 

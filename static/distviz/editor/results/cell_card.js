@@ -44,7 +44,7 @@ export function CellCard({ result, isStale, selected, connection, onOpenStage, s
     aria-label=${t("Selected cell")}
   >
     <header>
-      <h2>${row.title} · ${column.title}</h2>
+      <h2>${keepUnits([row.title, column.title, cell.size].filter(Boolean).join(" · "))}</h2>
       ${isShown && html`<${Moment} playback=${playback} step=${clock.step} />`}
       ${
         isShown &&
