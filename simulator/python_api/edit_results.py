@@ -1,9 +1,10 @@
 """`EditStress`, the result of `stress_edit`."""
 
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
 
+from simulator.importers.proxies.setup import ProxySetup
 from simulator.python_api import display
 from simulator.python_api.outcome import StrictOutcome
 from simulator.python_api.tables import Table
@@ -20,8 +21,8 @@ FINDING_COLUMNS = ("pool", "test", "change", "before", "after", "text", "file", 
 class EditStress(StrictOutcome):
     """A finished comparison of an edit with its base. `summary` is the JSON that the command and a server give."""
 
-    def __init__(self, result: EditResult, uris: Mapping[str, str]) -> None:
-        self.result, self._uris = result, uris
+    def __init__(self, result: EditResult, uris: Mapping[str, str], read_edited: Callable[[], ProxySetup]) -> None:
+        self.result, self._uris, self.read_edited = result, uris, read_edited
         self.summary = result.document()
 
     @property

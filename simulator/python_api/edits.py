@@ -82,7 +82,8 @@ def compare_files(
         result = replace(result, warnings=(Phrase(_SHARED_FILES, names=shortlist(shared)), *result.warnings))
     folder = Path(edited) if Path(edited).is_dir() else Path(edited).parent
     removed = {path: folder.resolve() / path for path in old.texts if path not in new.texts and path != old.main}
-    return EditStress(result, {path: _write_uri(file) for path, file in (new_files | removed).items()})
+    uris = {path: _write_uri(file) for path, file in (new_files | removed).items()}
+    return EditStress(result, uris, partial(new.read, upstream))
 
 
 def _name_file(name: str) -> str:

@@ -6,7 +6,8 @@ import sys
 from argparse import ArgumentParser
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext
-from typing import TextIO
+from dataclasses import replace
+from typing import TYPE_CHECKING, TextIO
 
 from simulator.inputs.errors import InputError
 from simulator.scenarios.mistake import TooMuchWork
@@ -16,6 +17,9 @@ from simulator.terminal.parser import EpilogFormatter, add_standard_options, par
 from simulator.terminal.process import command_line, flags, quiet_exit
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Output, Screen, wants_no_color
+
+if TYPE_CHECKING:
+    from simulator.importers.proxies import ProxySetup
 
 EXIT_CODES = """exit codes:
   0    finished, whatever the result
@@ -115,6 +119,13 @@ class TerminalCommand:
         no_color = bool(self.options["no_color"])
         self.screen, self.progress = Screen.of(self.stdout.stream, no_color), Progress(self.stderr.stream, no_color)
         return self.progress
+
+    def learn_typos(self, setup: "ProxySetup | None") -> None:
+        """After `start`, let the report name the wrong words of a configuration. Its JSON and its files still hide them."""
+        if setup:
+            from simulator.importers.proxies.typo_search import list_typos, list_wordings  # a scenario needs no importer
+
+            self.screen = replace(self.screen, wordings=list_wordings(setup, list_typos(setup)))
 
     def forking(self) -> AbstractContextManager[None]:
         """A block, after `start`, in which pools fork their workers, unless the command was called inside another program."""

@@ -72,6 +72,7 @@ def _compare(command: TerminalCommand) -> bool:
     if options["json"]:
         command.stdout.write(json.dumps(found.summary, indent=1, ensure_ascii=False))
     else:
+        command.learn_typos(found.read_edited())
         command.stdout.write(fit_report(fit_screen(command.screen), found.result, is_brief(options, "pools")).render())
     for path in paths:
         found.save(path)

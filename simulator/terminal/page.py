@@ -118,6 +118,8 @@ class Page:
 
     def item(self, tone: Tone, sentence: Cell) -> None:
         """A sentence after its mark."""
+        if isinstance(sentence, str):
+            sentence = self._name_words(sentence)
         self._row([self._mark(tone), self._text(sentence)], [1, self._room(PROSE_WIDTH) - 2], gap=1)
 
     def prose(self, sentence: Cell, indent: int = 0) -> None:
@@ -231,6 +233,12 @@ class Page:
 
     def _room(self, most: int | None = None) -> int:
         return min(self.screen.width, most if most and self.screen.is_terminal else self.screen.width) - self._indent
+
+    def _name_words(self, sentence: str) -> str:
+        """A warning may be a part of the sentence, as after the name of its pool."""
+        for hiding, naming in self.screen.wordings.items():
+            sentence = sentence.replace(hiding, naming)
+        return sentence
 
     def _mark(self, tone: Tone) -> Text:
         return Text(self.symbol(tone), tone.value[2])

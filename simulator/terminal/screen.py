@@ -2,7 +2,8 @@
 
 import os
 import shutil
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from typing import TextIO
 
 from simulator.rendering.printable import printable
@@ -33,12 +34,16 @@ _ASCII = {
 
 @dataclass(frozen=True)
 class Screen:
-    """A terminal, or by default a pipe: no styles, and no line is wrapped."""
+    """A terminal, or by default a pipe: no styles, and no line is wrapped.
+
+    wordings: for each warning that hides a wrong word of the user's configuration, the one that names it.
+    """
 
     is_terminal: bool = False
     width: int = UNLIMITED
     styled: bool = False
     encoding: str = "utf-8"
+    wordings: Mapping[str, str] = field(default_factory=dict)
 
     @classmethod
     def of(cls, stream: TextIO, no_color: bool = False) -> "Screen":

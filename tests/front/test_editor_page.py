@@ -240,3 +240,11 @@ def test_no_barriers(page, editor):
     expect(page.get_by_role("note")).to_be_visible()
     editor.append("gzip on; # small")
     assert list(barriers(page, {"exclude": [".edit-results"]})) == []
+
+
+def test_a_typo_is_underlined_and_explained(page, editor):
+    paste(page, SHOP)
+    editor.answer("open")
+    editor.answer_edit({"marks": {"grey": {}, "typos": {"nginx.conf": [{"line": 7, "message": "<b>lisen</b>"}]}}})
+    expect(page.locator(".cm-line.is-typo")).to_have_text("listen 80;")
+    expect(page.locator(".config-typo")).to_have_text("<b>lisen</b>")

@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from math import inf
 from typing import NamedTuple, TypeVar
 
 from pydantic import JsonValue
@@ -207,6 +208,16 @@ def integer(word: str) -> float | None:
 def counts(low: float = 0, high: float = MAX_COUNT) -> Range:
     """The range of a whole number."""
     return Range(integer, low, high)
+
+
+def accepted(bounds: Range, least: float = 1, most: float = inf) -> Range:
+    """`bounds` for a value that the product itself rejects outside of these limits. Such a value is unreadable, and not clamped."""
+
+    def parse(word: str) -> float | None:
+        value = bounds.parse(word)
+        return value if value is not None and least <= value <= most else None
+
+    return bounds._replace(parse=parse)
 
 
 def either(value: float | None, default: float) -> float:

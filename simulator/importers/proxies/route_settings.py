@@ -6,7 +6,7 @@ from typing import NamedTuple
 from simulator.importers.proxies.derivation import Json, nested
 from simulator.importers.proxies.products import PRODUCTS, SERVER_KEYS
 from simulator.scenarios.checked import checked
-from simulator.scenarios.proxy_origin import Directive, ProductKey
+from simulator.scenarios.proxy_origin import Directive, Finding, ProductKey
 from simulator.systems.load_balancer.config import Route
 
 
@@ -18,13 +18,17 @@ class Settings(NamedTuple):
 
 
 class RouteReader:
-    """directives: those of the pool with its main route. Equal routes are derived once, and without the servers, which may be many."""
+    """directives: those of the pool with its main route. Equal routes are derived once, and without the servers, which may be many.
+
+    findings: on the routes that were derived so far.
+    """
 
     def __init__(self, product: ProductKey, directives: Sequence[Directive], clients: int = 0) -> None:
         self._product, self._clients = product, clients
         relevant = [directive for directive in directives if directive.scope not in ("outline", "move")]
         self._shared = drop_servers(product, (directive for directive in relevant if not _is_of_route(product, directive)))
         self._known: dict[tuple[tuple[str, ...], ...], Settings] = {}
+        self.findings: list[Finding] = []
         self._main = [directive for directive in relevant if _is_of_route(product, directive)]
 
     @property
@@ -37,7 +41,9 @@ class RouteReader:
         own = drop_servers(self._product, directives)
         identity = tuple(tuple(directive.words) for directive in own)
         if identity not in self._known:
-            options = nested(PRODUCTS[self._product].derive([*self._shared, *own], self._clients).options)
+            derived = PRODUCTS[self._product].derive([*self._shared, *own], self._clients)
+            self.findings += derived.findings
+            options = nested(derived.options)
             route = {name: options.pop(name) for name in Route.model_fields if name in options}
             self._known[identity] = Settings(checked(Route, route, "config"), options)
         return self._known[identity]

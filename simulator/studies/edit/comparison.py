@@ -7,13 +7,14 @@ for cells in comparison.list_stages():
 result = describe_comparison(comparison)
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from simulator.importers.proxies.edits.versions import Version
 from simulator.studies.edit.baseline import Baseline
 from simulator.studies.edit.cells import Cell, Outcome, Outcomes, plan_cell
 from simulator.studies.edit.changes import Change, compare_outcomes, is_undone, measure_reverted
+from simulator.studies.edit.error_lines import read_edited
 from simulator.studies.edit.rollouts import BoundsSearch
 from simulator.studies.edit.suspects import Suspect, Suspects
 from simulator.studies.edit.variants import PoolVariant, Variant
@@ -53,13 +54,14 @@ class Comparison:
     def __init__(self, baseline: Baseline, version: Version, outcomes: Outcomes, base: Variant | None = None) -> None:
         self.baseline, self.outcomes = baseline, outcomes
         self.base = base or Variant(baseline, baseline.version)
-        self.edited = self.base if version == baseline.version else Variant(baseline, version)
+        self.edited = self.base if version == baseline.version else read_edited(baseline, version)
         self.suspects = Suspects(baseline, self.base, self.edited)
         self.stage: Stage = "table"
         self.tests = [self._pair(key, test) for key, pool in self.edited.pools.items() for test in pool.details["tests"]]
         self.previews: list[Pair] = []
         self.checks: list[Pair] = []
         self.bounds: dict[str, Bounds | None] = {}
+        self._reverts: dict[tuple[str, str], list[tuple[Suspect, Cell]]] = {}
 
     def list_stages(self, has_preview: bool = False) -> Iterator[list[Cell]]:
         """The cells that are missing, which must be in `outcomes` before the next list is asked for. A list may be empty."""
@@ -75,7 +77,11 @@ class Comparison:
         self.stage = "lines"
         for _reading in self.suspects.search():
             yield []
-        yield self._list_missing(cell for pair, _change in self.list_changes() for _suspect, cell in self._plan_reverts(pair))
+        changed = [pair for pair, _change in self.list_changes()]
+        for suspect in self.suspects.simulated:
+            self._plan_reverts(suspect, changed)
+            yield []
+        yield self._list_missing(cell for reverts in self._reverts.values() for _suspect, cell in reverts)
         yield from self._find_bounds()
         self.stage = "done"
 
@@ -103,7 +109,7 @@ class Comparison:
         if self.stage != "done":
             return []
         base, objective = self.outcomes[pair.base.key], self.base.pools[pair.pool].planned.objective
-        reverts = [(suspect, self.outcomes[cell.key]) for suspect, cell in self._plan_reverts(pair)]
+        reverts = [(suspect, self.outcomes[cell.key]) for suspect, cell in self._reverts.get((pair.pool, pair.test["key"]), ())]
         measured = [Blamed(suspect, measure_reverted(change, base, outcome, objective), outcome) for suspect, outcome in reverts]
         blamed = [each for each in measured if is_undone(change, each.reverted)]
         return sorted(blamed, key=lambda each: each.reverted, reverse=change.direction == "better")
@@ -111,7 +117,7 @@ class Comparison:
     def list_suspects(self, pool: str) -> list[Suspect]:
         """Those that may matter to a pool."""
         signature = self.edited.signatures[pool]
-        return [each for each in self.suspects.simulated if each.reverted is None or each.reverted.signatures[pool] != signature]
+        return [each for each in self.suspects.simulated if each.reverted is None or each.reverted[pool] != signature]
 
     def list_rollouts(self) -> list[Pair]:
         """Those that the verdict describes: first the ones that the edit affects, then the failing ones. The table must be final."""
@@ -134,8 +140,14 @@ class Comparison:
     def _list_changed_pools(self) -> list[tuple[str, PoolVariant]]:
         return [(key, pool) for key, pool in self.edited.pools.items() if pool.signature != self.base.signatures[key]]
 
-    def _plan_reverts(self, pair: Pair) -> list[tuple[Suspect, Cell]]:
-        return [(each, plan_cell(each.reverted.pools[pair.pool], pair.test)) for each in self.list_suspects(pair.pool) if each.reverted]
+    def _plan_reverts(self, suspect: Suspect, changed: Sequence[Pair]) -> None:
+        """Only the cells are kept of the version without these lines."""
+        affected = [pair for pair in changed if suspect.reverted and suspect.reverted[pair.pool] != self.edited.signatures[pair.pool]]
+        if not affected:
+            return
+        pools = self.suspects.read_reverted(suspect.hunks).pools
+        for pair in affected:
+            self._reverts.setdefault((pair.pool, pair.test["key"]), []).append((suspect, plan_cell(pools[pair.pool], pair.test)))
 
     def _list_missing(self, cells: Iterable[Cell]) -> list[Cell]:
         return list({cell.key: cell for cell in cells if cell.key not in self.outcomes}.values())

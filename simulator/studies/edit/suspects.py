@@ -1,6 +1,6 @@
 """Sorts the changed lines of an edit into those that the simulation depends on and the rest, by reading the files with them reverted."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from math import ceil
 from typing import NamedTuple
 
@@ -11,36 +11,45 @@ from simulator.studies.edit.variants import Variant
 
 MAX_SUSPECTS = 8
 """Each is run in every test that changed, so a larger edit is reverted in groups of lines."""
-MAX_READINGS = 100
-"""So many versions of the files are read at most. Lines that are not sorted by then stay together."""
+MIN_READINGS, MAX_READINGS, MAX_READ_CHARACTERS = 2 * MAX_SUSPECTS, 100, 1_000_000
+"""A reading takes time in proportion to the size of the files, so large ones get fewer. The least suffices for a small edit."""
+
+Signatures = Mapping[str, str]
+"""Those of a Variant, which itself is as large as a parsed configuration and so is not kept."""
 
 
 class Suspect(NamedTuple):
-    """Changed lines that the simulation depends on. reverted: the edit without them; None if that is not a valid configuration."""
+    """Changed lines that the simulation depends on. reverted: of the edit without them; None if that is not a valid configuration."""
 
     hunks: tuple[Hunk, ...]
-    reverted: Variant | None
+    reverted: Signatures | None
 
 
 class Suspects:
-    """hunks: all changes but those of comments and formatting. `search` fills `simulated` and `unsimulated`."""
+    """hunks: all changes but those of comments and formatting. `search` fills `simulated` and `unsimulated`.
+
+    unsorted: those of `simulated` that were not checked one by one, because the readings were used up.
+    """
 
     def __init__(self, baseline: Baseline, base: Variant, edited: Variant) -> None:
         self._baseline, self._base, self._edited = baseline, base, edited
         self._is_alike = base.signatures == edited.signatures
         self._addresses = base.list_addresses() | edited.list_addresses()
-        self._read: dict[tuple[Hunk, ...], Variant | None] = {}
+        self._read: dict[tuple[Hunk, ...], Signatures | None] = {}
+        size = sum(map(len, edited.version.texts.values()))
+        self._most_readings = min(max(MAX_READ_CHARACTERS // size, MIN_READINGS), MAX_READINGS)
         self.hunks = list_hunks(base.version, edited.version)
         if not self.hunks and (not self._is_alike or _is_nested_differently(base, edited)):
             self.hunks = list_hunks(base.version, edited.version, counts_indentation=True)
         self.simulated: list[Suspect] = []
         self.unsimulated: list[Hunk] = list(self.hunks) if self._is_alike else []
+        self.unsorted: list[Hunk] = []
 
     def search(self) -> Iterator[None]:
         """Yields after each reading, so that the caller can give up."""
         if self._is_alike:
             return
-        self._read[tuple(self.hunks)] = self._base
+        self._read[tuple(self.hunks)] = self._base.signatures
         found: list[tuple[Hunk, ...]] = []
         yield from self._bisect(tuple(self.hunks), found)
         found = _merge_by_directive(found) if len(found) > MAX_SUSPECTS else found
@@ -50,14 +59,22 @@ class Suspects:
             self.simulated.append(Suspect(hunks, self._revert(hunks)))
             yield
 
+    def read_reverted(self, hunks: tuple[Hunk, ...]) -> Variant:
+        """The edit without these lines. Raises Mistake."""
+        return self._base if hunks == tuple(self.hunks) else Variant(self._baseline, revert(self._edited.version, hunks))
+
     def _bisect(self, hunks: tuple[Hunk, ...], found: list[tuple[Hunk, ...]]) -> Iterator[None]:
         """Halves that cannot be reverted alone, such as the two ends of a block or of a renaming, stay together."""
         if not self._matters(hunks):
             self.unsimulated += hunks
             return
         parts = hunks if hunks[1:] else self._split(hunks[0])
-        if len(parts) < 2 or len(self._read) >= MAX_READINGS:
+        if len(parts) < 2:
             found.append(parts)
+            return
+        if len(self._read) >= self._most_readings:
+            found.append(parts)
+            self.unsorted += parts
             return
         alone = []
         for half in _halve(parts):
@@ -74,13 +91,13 @@ class Suspects:
         parts = tuple(split_hunk(hunk))
         if parts == (hunk,):
             return parts
-        whole, by_lines = self._revert((hunk,)), self._revert(parts)
-        return parts if parts and (whole and whole.signatures) == (by_lines and by_lines.signatures) else (hunk,)
+        return parts if parts and self._revert((hunk,)) == self._revert(parts) else (hunk,)
 
     def _take_singly(self, parts: Sequence[Hunk], found: list[tuple[Hunk, ...]]) -> Iterator[None]:
         separable: list[Hunk] = []
-        for part in parts[: max(0, MAX_READINGS - len(self._read))]:
-            separable += [part] if self._revert((part,)) else []
+        affordable = max(0, self._most_readings - len(self._read))
+        for part in parts[:affordable]:
+            separable += [part] if self._revert((part,)) is not None else []
             yield
         rest = tuple(part for part in parts if part not in separable)
         if not any(self._matters(group) for group in (rest, *((part,) for part in separable)) if group):
@@ -90,21 +107,21 @@ class Suspects:
             yield from self._bisect((part,), found)
         if rest and self._matters(rest):
             found.append(rest)
+            self.unsorted += parts[affordable:]
         else:
             self.unsimulated += rest
 
     def _matters(self, hunks: tuple[Hunk, ...]) -> bool:
-        reverted = self._revert(hunks)
-        return reverted is None or reverted.signatures != self._edited.signatures
+        return self._revert(hunks) != self._edited.signatures
 
-    def _revert(self, hunks: tuple[Hunk, ...]) -> Variant | None:
+    def _revert(self, hunks: tuple[Hunk, ...]) -> Signatures | None:
         if hunks not in self._read:
             try:
-                variant = Variant(self._baseline, revert(self._edited.version, hunks))
+                variant = self.read_reverted(hunks)
             except Mistake:
                 self._read[hunks] = None
             else:
-                self._read[hunks] = variant if self._is_between(variant) else None
+                self._read[hunks] = variant.signatures if self._is_between(variant) else None
         return self._read[hunks]
 
     def _is_between(self, variant: Variant) -> bool:

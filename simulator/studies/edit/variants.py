@@ -13,6 +13,8 @@ from simulator.importers.proxies.edits.versions import Version
 from simulator.importers.proxies.manifest_reasons import UNSELECTED
 from simulator.importers.proxies.service_targets import explain_outage
 from simulator.importers.proxies.setup import ProxySetup
+from simulator.importers.proxies.typo_search import list_typos
+from simulator.importers.proxies.typos import Typo
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.studies.edit.baseline import Baseline, PlannedPool
 from simulator.studies.stress.balancer.faults import list_suite
@@ -126,6 +128,11 @@ class Variant:
     def signatures(self) -> dict[str, str]:
         """Of each pool."""
         return {key: pool.signature for key, pool in self.pools.items()}
+
+    @cached_property
+    def typos(self) -> list[Typo]:
+        """Its unknown lines and invalid values."""
+        return list_typos(self.setup)
 
     def list_strayed(self) -> set[str]:
         """The requests that no longer go to their pool."""

@@ -6,7 +6,7 @@ import { render } from "../lib/html.js";
 
 const setLayer = cm.StateEffect.define();
 const LAYERS = Object.fromEntries(
-  ["changes", "grey", "note", "error"].map((name) => [name, defineLayer(name)]),
+  ["changes", "grey", "typos", "note", "error"].map((name) => [name, defineLayer(name)]),
 );
 
 export const annotations = Object.values(LAYERS);

@@ -90,6 +90,8 @@ function Code({ draft, analysis, editor, note }) {
   useLayoutEffect(() => {
     const grey = analysis.isCurrent(marks) ? marks.grey[path] : null;
     editor.annotate("grey", mark(grey ?? [], "is-grey"));
+    const typos = analysis.isCurrent(marks) ? marks.typos?.[path] : null;
+    editor.annotate("typos", (typos ?? []).map(markTypo));
   }, [path, marks]);
   useLayoutEffect(() => {
     const block = html`<${ErrorBlock} ...${{ error, analysis }} />`;
@@ -106,6 +108,14 @@ function Code({ draft, analysis, editor, note }) {
   const className = `config-code ${analysis.isCurrent(marks) ? "" : "has-old-marks"}`;
   return html`<div class=${className} translate="no" ref=${attach}></div>
     <p id="config-keys" hidden>${t("Press Escape and then Tab to leave the editor.")}</p>`;
+}
+
+function markTypo({ line, message }) {
+  return {
+    line,
+    className: "is-typo",
+    block: html`<p class="config-typo" role="note">${message}</p>`,
+  };
 }
 
 function LogView({ log, error }) {

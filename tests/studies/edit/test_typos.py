@@ -4,9 +4,13 @@ import pytest
 
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.comparison import Comparison
-from simulator.studies.edit.editor.marks import locate_error
+from simulator.studies.edit.editor.marks import describe_marks, locate_error, name_wrong_words
+from simulator.studies.edit.exports.markdown import as_markdown
+from simulator.studies.edit.exports.sarif import as_sarif
+from simulator.studies.edit.verdict.result import describe_comparison
 from simulator.studies.edit.verdict.unsimulated import list_unsimulated
-from tests.studies.edit.comparing import SHOP, make_version, read_base
+from tests.importers.proxies import test_typos as samples
+from tests.studies.edit.comparing import SHOP, make_version, read_base, run_comparison
 
 pytestmark = pytest.mark.slow
 
@@ -62,3 +66,41 @@ def test_a_typo_that_can_be_read_is_reported(text, old, new):
 
 def test_another_indentation_of_the_same_yaml_is_no_change():
     assert not Comparison(read_base(ENVOY), make_version(ENVOY.replace(" socket", "   socket")), {}).suspects.hunks
+
+
+@pytest.mark.parametrize(("product", "old", "new", "word"), samples.TYPOS[:-1:2])
+def test_a_typo_is_marked_and_is_not_grey(product, old, new, word):
+    text = samples.FILES[product]
+    line = text.count("\n", 0, text.index(old)) + 1
+    comparison = Comparison(read_base(text), make_version(text.replace(old, new)), {})
+    marks = describe_marks(comparison.edited)["marks"]
+    (typo,) = marks["typos"]["main.conf"]
+    assert typo["line"] == line and word in typo["message"]
+    assert marks["grey"]["main.conf"] and line not in marks["grey"]["main.conf"]
+    assert [part.risk for part in list_unsimulated(comparison)][:1] == ["invalid"]
+
+
+def test_only_the_editor_names_the_wrong_word():
+    comparison = run_comparison(read_base(HAPROXY, tests=["none"]), HAPROXY.replace("10.0.0.2:80", "10.0.0.2:80 hunter$2"))
+    result = describe_comparison(comparison)
+    assert "hunter$2" in name_wrong_words(result, comparison.edited).document()["detail"]
+    assert "hunter" not in as_markdown(result) + as_sarif(result, {"main.conf": "main.conf"})
+
+
+FRONTEND = "frontend web\n  mode http\n  bind :80\n  default_backend shop\n"
+
+
+@pytest.mark.parametrize(
+    ("base", "path", "old", "new", "line"),
+    [
+        ({"main.conf": FRONTEND + HAPROXY}, "main.conf", "default_backend shop", "default_backend shpo", 5),
+        ({"a.cfg": HAPROXY, "web.example.com.cfg": FRONTEND}, "web.example.com.cfg", "backend shop", "backend shpo", 5),
+        ({"main.conf": FRONTEND + HAPROXY}, "main.conf", "\nbackend shop", "\nbakend shop", 6),
+    ],
+)
+def test_an_error_of_the_whole_edit_is_at_the_line_that_causes_it(base, path, old, new, line):
+    text = base[path].replace(old, new).replace("  mode http\n  bind", "  maxconn 500\n  mode http\n  bind")
+    version = make_version(base | {path: text})
+    with pytest.raises(Mistake) as raised:
+        Comparison(read_base(base), version, {})
+    assert locate_error(raised.value, version) == (path, line)

@@ -81,7 +81,9 @@ def _strategy(reader: Reader) -> Directive | None:
     reader.set({"strategy": strategy})
     if policy is None:
         reader.assume("fallback random" if cookie else "lb_policy random")
-    elif not words or words[0] in (UNREADABLE, "cookie"):
+    elif not words or words[0] == UNREADABLE:
+        reader.note(policy, "unreadable")
+    elif words[0] == "cookie":
         reader.note(policy, "nearest_strategy", strategy="random")
     elif words[0] in vocabulary.HASHES:
         reader.derived.hash = vocabulary.HASHES[words[0]]

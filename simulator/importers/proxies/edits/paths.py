@@ -10,7 +10,7 @@ from simulator.importers.proxies.edits.versions import Version
 from simulator.importers.proxies.folders import place_uploads, unpack_uploads
 from simulator.importers.proxies.included_files import UPLOAD
 from simulator.importers.proxies.joined_files import Part, list_parts, split_files
-from simulator.importers.proxies.redaction import FileLabel
+from simulator.importers.proxies.redaction import FileLabel, file_label
 from simulator.importers.proxies.source import MAIN, text_of
 from simulator.scenarios.mistake import Mistake
 
@@ -43,6 +43,11 @@ class Paths:
             return name, self._version.texts[name].count("\n", 0, header.end()) + line
         part = next((part for part in reversed(self._parts) if part.offset <= line), None) if path == MAIN else None
         return self.locate(part.path, max(1, line - part.offset)) if part else None
+
+    def label(self, path: str) -> str | None:
+        """How an error names a path of the version, so that `locate` finds it again. None for a file that was removed."""
+        name = next((name for name, own in self._names.items() if own == path), None)
+        return name and file_label(name, list(self._version.texts).index(path) + 1)
 
     def list_changed(self, before: Mapping[str, bytes], after: Mapping[str, bytes]) -> dict[str, str]:
         """The new text of each file of the version that a patcher has changed."""

@@ -1,6 +1,6 @@
 """Derives passive health checks from `observe`, `error-limit` and `on-error`. Source: __health_adjust in check.c."""
 
-from simulator.importers.proxies.derivation import DAY_MS, MAX_COUNT, Json, Reader, counts
+from simulator.importers.proxies.derivation import DAY_MS, MAX_COUNT, Json, Reader, accepted, counts
 from simulator.importers.proxies.haproxy.values import Member, shared
 from simulator.importers.proxies.haproxy.vocabulary import KEYWORDS
 from simulator.systems.load_balancer.config.resilience import HealthChecks
@@ -28,7 +28,7 @@ def derive_observation(reader: Reader, members: list[Member]) -> None:
     if rounds is None:
         reader.note(directive, "not_modelled", f"server … on-error {action}")
         return
-    errors = min(rounds * int(shared(reader, observed, "error-limit", counts(1)) or 1), MAX_COUNT)
+    errors = min(rounds * int(shared(reader, observed, "error-limit", accepted(counts())) or 1), MAX_COUNT)
     reader.note(directive, "observed" if rounds == 1 else "observed_checks", f"server … observe {mode} on-error {action}", count=errors)
     reader.set(ejection(health) | {"outliers.consecutive": errors, "outliers.statuses": [*_STATUSES[mode]]})
     if mode == "layer7" and _retries_responses(options):

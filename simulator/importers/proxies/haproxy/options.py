@@ -12,6 +12,7 @@ from simulator.importers.proxies.derivation import (
     Range,
     Reader,
     Server,
+    accepted,
     counts,
     either,
     first_choice,
@@ -193,7 +194,7 @@ def _members(reader: Reader) -> list[Member]:
 def _servers(reader: Reader, members: list[Member]) -> None:
     any_checked = any(member.is_checked for member in members)
     for member in members:
-        weight = either(number(reader, member, "weight", counts(0, MAX_WEIGHT)), 1)
+        weight = either(number(reader, member, "weight", accepted(counts(), 0, MAX_WEIGHT)), 1)
         reader.derived.servers.append(
             Server(
                 weight=weight or 1,
@@ -233,8 +234,8 @@ def _health(reader: Reader, checked: list[Member]) -> None:
             "health.connect_only": reader.common(connect_only, checked[0].directive, "check"),
             "health.interval_ms": interval,
             "health.timeout_ms": reader.setting("timeout check", TIMES, "health.timeout_ms") or interval,
-            "health.rise": shared(reader, checked, "rise", counts(1, 1000)),
-            "health.fall": shared(reader, checked, "fall", counts(1, 1000)),
+            "health.rise": shared(reader, checked, "rise", accepted(counts(1, 1000))),
+            "health.fall": shared(reader, checked, "fall", accepted(counts(1, 1000))),
             "health.fast_interval_ms": shared(reader, checked, "fastinter", POSITIVE_TIMES),
             "health.down_interval_ms": shared(reader, checked, "downinter", POSITIVE_TIMES),
         }

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from simulator.importers.proxies.derivation import DAY_MS, Range, Reader
+from simulator.importers.proxies.derivation import DAY_MS, Range, Reader, accepted
 from simulator.scenarios.proxy_origin import Directive
 
 _UNITS_MS = {"us": 0.001, "ms": 1, "": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": DAY_MS}
@@ -20,7 +20,9 @@ def signed(word: str) -> float | None:
     return int(word) if re.fullmatch("-?[0-9]{1,12}", word) else None
 
 
-TIMES, POSITIVE_TIMES = Range(milliseconds, 0, DAY_MS), Range(milliseconds, 1, DAY_MS)
+_LONGEST_MS = 2**31 - 1
+TIMES = accepted(Range(milliseconds, 0, DAY_MS), 0, _LONGEST_MS)
+POSITIVE_TIMES = accepted(Range(milliseconds, 1, DAY_MS), _UNITS_MS["us"], _LONGEST_MS)
 
 
 class Member(NamedTuple):

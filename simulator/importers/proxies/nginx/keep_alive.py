@@ -1,6 +1,6 @@
 """Derives the reuse of upstream connections from `keepalive`. Source: ngx_http_upstream_module, keepalive."""
 
-from simulator.importers.proxies.derivation import DAY_MS, Parser, Range, Reader, counts
+from simulator.importers.proxies.derivation import DAY_MS, Parser, Range, Reader, accepted, counts
 from simulator.importers.proxies.nginx.vocabulary import REUSE
 
 IDLE_TIMEOUT_MS = 60_000
@@ -9,7 +9,7 @@ IDLE_TIMEOUT_MS = 60_000
 def derive_keep_alive(reader: Reader, milliseconds: Parser) -> None:
     """NGINX has one pool for all servers of an upstream, and the simulator one for each."""
     pool = reader.last("keepalive")
-    size = reader.value(pool, pool.words[-1], counts()) if pool else None
+    size = reader.value(pool, pool.words[-1], accepted(counts())) if pool else None
     if pool is None and reader.all("upstream"):
         reader.assume("keepalive", "no_keepalive")
     if pool is None or not size:

@@ -16,6 +16,7 @@ from simulator.importers.proxies.derivation import (
     Range,
     Reader,
     Server,
+    accepted,
     assignments,
     counts,
     either,
@@ -53,9 +54,14 @@ def milliseconds(word: str) -> float | None:
     return sum(int(amount) * _UNITS_MS[unit] for amount, unit in _TIME.findall(word))
 
 
+def _whole_seconds(word: str) -> float | None:
+    """In milliseconds, for a time that NGINX does not accept with the unit ms."""
+    return None if "ms" in word else milliseconds(word)
+
+
 def _rate(word: str) -> float | None:
     found = re.fullmatch(r"([0-9]{1,12})(?:r/([sm]))?", word)
-    return int(found[1]) / (60 if found[2] == "m" else 1) if found else None
+    return int(found[1]) / (60 if found[2] == "m" else 1) if found and int(found[1]) else None
 
 
 _TIMES, _POSITIVE_TIMES = Range(milliseconds, 0, DAY_MS), Range(milliseconds, 1, DAY_MS)
@@ -152,12 +158,12 @@ def _server(reader: Reader, directive: Directive) -> Server:
         if name in parameters:
             reader.note(directive, reason, f"server … {name}")
     return Server(
-        weight=either(_parameter(reader, directive, "weight", counts(1)), 1),
+        weight=either(_parameter(reader, directive, "weight", accepted(counts())), 1),
         backup="backup" in parameters,
         disabled="down" in parameters or "drain" in parameters,
         max_connections=int(_parameter(reader, directive, "max_conns", counts()) or 0) or None,
         max_fails=int(either(_parameter(reader, directive, "max_fails", counts()), MAX_FAILS)),
-        fail_timeout_ms=either(_parameter(reader, directive, "fail_timeout", _TIMES), FAIL_TIMEOUT_MS),
+        fail_timeout_ms=either(_parameter(reader, directive, "fail_timeout", _TIMES._replace(parse=_whole_seconds)), FAIL_TIMEOUT_MS),
     )
 
 
@@ -265,7 +271,7 @@ def _rate_limit(reader: Reader, balancers: int) -> None:
             reader.note(limit, "not_modelled")
             reader.skip(zone)
             continue
-        burst = _parameter(reader, limit, "burst", counts()) or 0
+        burst = _parameter(reader, limit, "burst", accepted(counts())) or 0
         reader.note(zone, "sets", option="rate_limit.rate_per_s")
         reader.note(
             limit, "rate_delay" if burst and "nodelay" not in limit.words else "nearest" if balancers > 1 else "sets", option="rate_limit"
@@ -275,7 +281,7 @@ def _rate_limit(reader: Reader, balancers: int) -> None:
 
 def _connection_limit(reader: Reader, balancers: int) -> None:
     for limit, zone in _limits(reader, "limit_conn"):
-        if most := reader.value(limit, limit.words[-1], counts(1)):
+        if most := reader.value(limit, limit.words[-1], accepted(counts(), most=65_535)):
             reader.note(limit, "nearest" if balancers > 1 else "sets", option="breakers.max_requests")
             reader.skip(zone)
             before, share = reader.derived.options.get("breakers.max_requests"), max(1, int(most) // balancers)

@@ -9,7 +9,7 @@ from simulator.studies.edit.baseline import Baseline
 from simulator.studies.edit.cells import Cell
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.editor.bodies import read_conditions, read_log, read_version
-from simulator.studies.edit.editor.marks import describe_marks
+from simulator.studies.edit.editor.marks import describe_marks, name_wrong_words
 from simulator.studies.edit.editor.session import Allowance, Body, Replies, Runs, Session
 from simulator.studies.edit.opening import list_loads
 from simulator.studies.edit.variants import Variant
@@ -113,4 +113,4 @@ def _fill_rows(session: Session, comparison: Comparison, cells: Sequence[Cell], 
 
 
 def _report(comparison: Comparison) -> Body:
-    return {"result": describe_comparison(comparison).document()}
+    return {"result": name_wrong_words(describe_comparison(comparison), comparison.edited).document()}

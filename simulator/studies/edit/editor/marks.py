@@ -1,16 +1,25 @@
-"""What the editor marks in the text: the line of an error, and the lines without effect on the simulation."""
+"""What the editor marks in the text: the line of an error, the typos, and the lines without effect on the simulation."""
 
+from dataclasses import replace
+from functools import partial
+
+from simulator.engine.words import N_
 from simulator.importers.proxies.edits.inert_lines import list_inert_lines
 from simulator.importers.proxies.edits.paths import Paths, Position
 from simulator.importers.proxies.edits.versions import Version
-from simulator.importers.proxies.source import MAIN
+from simulator.importers.proxies.report import note_of
+from simulator.importers.proxies.source import find_place
+from simulator.importers.proxies.typo_search import list_wordings
+from simulator.importers.proxies.typos import name_words
+from simulator.rendering.told import said
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.studies.edit.model import EditResult
 from simulator.studies.edit.variants import Variant
 
 
 def locate_error(error: Mistake, version: Version) -> Position | None:
     """The path and the line of an error from reading `version`. None if it is not at a line of the configuration."""
-    place = _find_place(error.sentence, MAIN) if error.field == "file" else None
+    place = find_place(error.sentence) if error.field == "file" else None
     position = Paths(version).locate(*place) if place else None
     if position is None:
         return None
@@ -19,14 +28,30 @@ def locate_error(error: Mistake, version: Version) -> Position | None:
 
 
 def describe_marks(variant: Variant) -> dict[str, object]:
-    """The reply {"marks": {"grey": {path: lines}}}."""
-    return {"marks": {"grey": list_inert_lines(variant.version, variant.setup)}}
+    """The reply {"marks": {"grey": {path: lines}, "typos": {path: [{"line", "message"}]}}}. No line has both."""
+    messages = _describe_typos(variant)
+    inert = list_inert_lines(variant.version, variant.setup)
+    grey = {path: [line for line in lines if (path, line) not in messages] for path, lines in inert.items()}
+    typos: dict[str, list[dict[str, object]]] = {}
+    for (path, line), message in messages.items():
+        typos.setdefault(path, []).append({"line": line, "message": message})
+    return {"marks": {"grey": grey, "typos": typos}}
 
 
-def _find_place(phrase: Phrase, file: str) -> tuple[str, int] | None:
-    """file: the one that an enclosing sentence names."""
-    file = phrase.values.get("file", file)
-    if isinstance(line := phrase.values.get("line"), int):
-        return file, line
-    places = (_find_place(value, file) for value in phrase.values.values() if isinstance(value, Phrase))
-    return next(filter(None, places), None)
+def name_wrong_words(result: EditResult, edited: Variant) -> EditResult:
+    """The result for the owner of the text, with the words that its warnings otherwise hide."""
+    if not result.headline:  # the first table does not wait for the search for typos
+        return result
+    name = partial(name_words, wordings=list_wordings(edited.setup, edited.typos))
+    unsimulated = tuple(replace(part, text=name(part.text)) for part in result.unsimulated)
+    return replace(result, detail=name(result.detail), unsimulated=unsimulated, warnings=tuple(map(name, result.warnings)))
+
+
+def _describe_typos(variant: Variant) -> dict[Position, str]:
+    """The first of each line, in the active language."""
+    paths = Paths(variant.version)
+    messages: dict[Position, str] = {}
+    for typo in variant.typos:
+        if position := paths.locate(typo.path, typo.finding.lines[0]):
+            messages.setdefault(position, said(Phrase(N_("{title}: {text}"), title=typo.written, text=note_of(typo.finding))))
+    return messages

@@ -3,20 +3,22 @@
 from collections.abc import Iterator
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.report import warnings_in
+from simulator.importers.proxies.report import MAX_WARNINGS, warnings_in
+from simulator.importers.proxies.typo_search import TYPO_REASONS, write_warning
+from simulator.importers.proxies.typos import Typo
 from simulator.reports.sentences import shortlist
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.proxy_origin import Finding
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.model import Unsimulated
-from simulator.studies.edit.variants import PoolVariant
+from simulator.studies.edit.variants import PoolVariant, Variant
 from simulator.studies.edit.verdict.places import list_places, name_places
 
 _LINES = N_("Not simulated, or without effect on the simulation: {lines}.")
+_UNSORTED = N_("The edit is too large to check that each of these lines is simulated: {lines}.")
 _REMOVED = N_("No route leads to {pool} any more. Where its requests go now is not simulated.")
 _ADDED = N_("The new pool {pool} is not tested, because the base has no requests for it.")
 _STRAYED = N_("Requests to {routes} no longer go to {pool}. That is not simulated: they still count for it.")
-_INVALID = ("unreadable", "unknown")
 _OF_FRONT_END = ("unvalidated", "unknown_front_end")
 _REFUSED = N_("{name} is not tested. {cause}")
 
@@ -29,14 +31,14 @@ def list_unsimulated(comparison: Comparison) -> Iterator[Unsimulated]:
             yield Unsimulated(Phrase(_STRAYED, routes=shortlist(strayed), pool=pool.planned.name), risk="unrouted")
         elif key not in edited.pools and key not in edited.emptied:
             yield Unsimulated(Phrase(_REMOVED, pool=pool.planned.name), risk="unrouted")
-    added = [found for found in _list_added(comparison) if found.reason not in _OF_FRONT_END]
-    invalid = [found for found in added if found.reason in _INVALID]
-    yield from (Unsimulated(text, risk="invalid") for text in dict.fromkeys(warnings_in(invalid)))
+    yield from (Unsimulated(text, risk="invalid") for text in _warn_of_typos(base, edited))
     for name in edited.added:
         yield Unsimulated(Phrase(_ADDED, pool=name))
-    if places := list_places(sorted(comparison.suspects.unsimulated)):
-        yield Unsimulated(Phrase(_LINES, lines=name_places(places, len(edited.version.texts) > 1)), places)
-    yield from map(Unsimulated, dict.fromkeys(warnings_in([found for found in added if found not in invalid])))
+    for template, hunks in ((_LINES, comparison.suspects.unsimulated), (_UNSORTED, comparison.suspects.unsorted)):
+        if places := list_places(sorted(hunks)):
+            yield Unsimulated(Phrase(template, lines=name_places(places, len(edited.version.texts) > 1)), places)
+    added = [found for found in _list_added(comparison) if found.reason not in (*_OF_FRONT_END, *TYPO_REASONS)]
+    yield from map(Unsimulated, dict.fromkeys(warnings_in(added)))
 
 
 def list_untested(comparison: Comparison) -> list[str]:
@@ -47,6 +49,16 @@ def list_untested(comparison: Comparison) -> list[str]:
 def warn_of_front_ends(comparison: Comparison) -> list[str]:
     """Those that only the edited version has, and whose model is in doubt."""
     return [*warnings_in([found for found in _list_added(comparison) if found.reason in _OF_FRONT_END][:1])]
+
+
+def _warn_of_typos(base: Variant, edited: Variant) -> list[str]:
+    """Those that the base does not have. Of many with the same words, the first stands for all."""
+    known = {(typo.written, typo.finding.reason) for typo in base.typos}
+    added: dict[str, Typo] = {}
+    for typo in edited.typos:
+        if (typo.written, typo.finding.reason) not in known:
+            added.setdefault(typo.written, typo)
+    return [write_warning(edited.setup, typo) for typo in list(added.values())[:MAX_WARNINGS]]
 
 
 def _list_added(comparison: Comparison) -> list[Finding]:

@@ -115,6 +115,7 @@ exit codes:
         options, arguments = self.options, read_suite(self.options)
         locks, allow = split_names(options, "lock"), [name.replace("-", "_") for name in texts(options, "allow")]
         scenario, _plain = read_scenario(cast(str | None, options["scenario"]), {**options, "objective": None})
+        self.learn_typos(scenario.inputs.setup)
         protect_inputs(targets, scenario.inputs)
         progress = self.progress.step("Searching")
         with self.forking():

@@ -107,6 +107,7 @@ class Command(TerminalCommand):
         self._engine = self._engine_for(inputs) if self.options["interactive"] else None
         finished = run(inputs, self.progress)
         if self.screen.is_terminal and not self.options["json"]:
+            self.learn_typos(inputs.setup)
             return finished, report_text(self.screen, self.options, finished)
         causes = run_alternatives(finished, self.progress) if self.options.get("causes") else None
         if self.options["json"]:

@@ -109,6 +109,7 @@ exit codes:
 
         options, arguments = self.options, read_suite(self.options)
         scenario, _plain = read_scenario(cast(str | None, options["scenario"]), {**options, "objective": None})
+        self.learn_typos(scenario.inputs.setup)
         with self.forking():
             return stress(
                 scenario,
