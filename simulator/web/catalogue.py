@@ -34,10 +34,10 @@ def choices(who: Who, begin: str, able: Callable[[System], object] = bool) -> di
 
 
 def listed(who: Who, systems: Sequence[System], chosen: Choice) -> list[Line]:
-    """The scenarios of `systems`, in the order that staff have chosen."""
+    """The public and own scenarios of `systems`, in the order that staff have chosen. Staff find all others in the admin."""
     keys = {system["key"] for system in systems}
     places = {key: place for place, key in enumerate(chosen.order)}
-    found = in_default_order(line for line in lines(who) if line.system in keys)
+    found = in_default_order(line for line in lines(who) if line.system in keys and (line.public or line.mine))
     return sorted(found, key=lambda line: places.get(line.key, len(places)))
 
 

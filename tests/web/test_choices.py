@@ -110,3 +110,10 @@ def test_recording_page_lists_scenarios_that_replay_it(visitor, scenario_of, rec
     scenario_of(who, title="With it", config=replaying)
     cards = visitor.get(f"/recordings/{recording.key}/").context["scenarios"]
     assert [card["title"] for card in cards] == ["A log: traffic replay", "With it"]
+
+
+def test_staff_are_offered_only_what_others_have_made_public(visitor, scenario_of, client_of, person):
+    keys = {visibility: scenario_of(who_of(visitor), visibility).key for visibility in ("private", "unlisted", "public")}
+    staff = client_of(person(is_staff=True))
+    [shared] = staff.get("/").context["home"]["own"]
+    assert [line.key for line in shared["lines"]] == offered(staff, "/compare/new/") == [keys["public"]]
