@@ -218,7 +218,7 @@ def merged(config: dict, overrides: dict) -> dict:
     for name, value in overrides.items():
         old = result.get(name)
         both = isinstance(old, dict) and isinstance(value, dict)
-        result[name] = merged(old, value) if both and _same_kind(old, value) else value
+        result[name] = merged(old, value) if both and is_same_kind(old, value) else value
     return result
 
 
@@ -296,7 +296,8 @@ def _check_turn(document: ScenarioDocument, at_ns: int, turn: Turn, field: str) 
     _check_lanes(f"{field}.compare", document, turn.compare)
 
 
-def _same_kind(old: dict, new: dict) -> bool:
+def is_same_kind(old: dict, new: dict) -> bool:
+    """Whether `merged` lays `new` over `old`, rather than replacing it."""
     return all(tag not in new or new[tag] == old.get(tag) for tag in ("law", "name"))
 
 

@@ -6,6 +6,7 @@ from typing import TypedDict
 
 from pydantic import JsonValue
 
+from simulator.scenarios.document import is_same_kind
 from simulator.stage.data import ComparisonData, JsonObject, RunData
 
 
@@ -28,12 +29,22 @@ def setup_of(lanes: Sequence[RunData], comparison: ComparisonData | None) -> Run
     configs = [lane.document["config"] for lane in lanes]
     names = dict.fromkeys(name for config in configs for name in config)
     varied = [name for name in names if any(config.get(name) != configs[0].get(name) for config in configs)]
-    shared = configs[0] | _only(written["config"], varied)
+    shared = _find_common(configs[0] | _only(written["config"], varied), configs)
     actions = sorted([*first.document["actions"], *first.journal], key=itemgetter("at_ns"))
     own: list[JsonObject] = [{"title": lane.lane_title, "config": _only(lane.document["config"], varied)} for lane in lanes]
     return {
         "document": {**written, "config": shared, "seed": first.seed, "actions": actions},
         "lanes": own if comparison else [],
+    }
+
+
+def _find_common(shared: dict[str, JsonValue], configs: Sequence[JsonValue]) -> dict[str, JsonValue]:
+    """`shared` without the options that a lane omits because they have their default. The lane would inherit the shared value."""
+    alike = [config for config in configs if isinstance(config, dict) and is_same_kind(shared, config)]
+    return {
+        name: _find_common(value, [config[name] for config in alike]) if isinstance(value, dict) else value
+        for name, value in shared.items()
+        if all(name in config for config in alike)
     }
 
 

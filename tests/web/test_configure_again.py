@@ -75,3 +75,16 @@ def test_every_offered_system_has_a_form_whose_setup_can_be_run(visitor):
 @pytest.mark.parametrize("path", ["/experiments/new/?run=", "/experiments/new/?experiment=", "/hunts/new/?hunt="])
 def test_other_forms_do_not_find_a_key_that_is_no_uuid(visitor, path):
     assert visitor.get(f"{path}abc").status_code == 404
+
+
+@pytest.mark.parametrize("is_shared", [False, True])
+def test_the_form_of_a_comparison_repeats_a_lane_that_omits_a_default(visitor, is_shared):
+    def choose(is_on: bool) -> dict:
+        return {"equal_weights": is_on, "strategy": {"name": "power_of_two", "weighted": is_on}}
+
+    who, lanes = who_of(visitor), [{"title": str(is_on), "config": choose(is_on)} for is_on in (True, False)]
+    first = creation.create_comparison(DOCUMENT | {"config": choose(is_shared)}, lanes, who)
+    data = visitor.get(f"/new/load_balancer/?comparison={first.pk}").context["page_data"]
+    again = creation.create_comparison(data["scenario"]["document"], data["edited_lanes"], who)
+    before, after = ([run.document["config"] for run in each.runs.order_by("lane")] for each in (first, again))
+    assert after == before
