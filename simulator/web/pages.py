@@ -98,6 +98,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
 
 from simulator.custom_systems import folder
 from simulator.runs import Mistake, access
@@ -147,6 +148,7 @@ def editor(request: HttpRequest) -> HttpResponse:
     return render(request, "editor.html")
 
 
+@never_cache  # Back would show the version from before a save
 @page("GET", "POST")
 def scenario(request: HttpRequest, key: str):
     """The set-up form; a POST starts the scenario as it is."""
@@ -236,6 +238,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
     })
 
 
+@never_cache
 @page("GET")
 def compare_new(request: HttpRequest):
     """Choose two to four lanes for a scenario or a recording."""

@@ -45,7 +45,7 @@ def document(**changed) -> dict:
 def data(**more) -> dict:
     """What the server puts beside the set-up form and the new comparison."""
     scenario = {"key": "one-slow", "system": "load_balancer", "title": "Round robin with one slow server", "text": "",
-                "compare_url": "/compare/new/?scenario=one-slow",
+                "compare_url": "/compare/new/?scenario=one-slow", "builtin": True,
                 "document": more.get("document") or document()}
     return {"who": WHO, "socket": "/ws/", "scenario": scenario, "system": system(), "recordings": [RECORDING], "document": document(),
             "urls": {"runs": "/api/runs/", "scenarios": "/api/scenarios/", "comparisons": "/api/comparisons/",

@@ -4,7 +4,7 @@ experiments.html        GET /experiments/?page=N&q=words     one's own, newest f
     page        Django Page of ENTRY (presentation.py)
     words       what is searched for, in their titles
 
-experiment_new.html     GET /experiments/new/?scenario=<key> or ?recording=<key> [&kind=sizing] [&draft=1] or ?experiment=<uuid> [&seeds=N] (the same again, to be changed)
+experiment_new.html     GET /experiments/new/?scenario=<key> or ?recording=<key> [&kind=sizing] [&draft=<id>] or ?experiment=<uuid> [&seeds=N] (the same again, to be changed)
                                                      or ?run=<uuid> (as it ran)
     scenario    CARD | null
     choices     where nothing is named: the scenarios of systems that have experiments; see catalogue.py

@@ -3,18 +3,19 @@
 
 import { effect, html, render, signal, useEffect } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
-import { same } from "../lib/schema.js";
 import { t } from "../lib/text.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { useAttempt } from "../controls/submit.js";
 import { drawSketches } from "../gallery/thumbnail.js";
 import { formOf } from "../setup/adapters.js";
 import { Changes } from "../setup/changes.js";
+import { DraftNote } from "../setup/drafts.js";
 import { FormState } from "../setup/form_state.js";
 import { documentProblems, inOrder, whole } from "../setup/scenario_document.js";
 import { ScenarioFields } from "../setup/scenario_fields.js";
 import { BeatsEditor, beatProblems, beatsToDocument, beatsToForm } from "./beats.js";
 import { OutdatedTexts, findOutdated, findOutdatedBeats, toSaved } from "./copied_texts.js";
+import { keepFields } from "./field_draft.js";
 import { hintsToDocument, hintsToForm } from "./hints.js";
 import { BilingualField, toBilingual, isEmpty, toStoredText } from "./texts.js";
 
@@ -39,10 +40,12 @@ export function toForm(document, system) {
 }
 
 /** The stored representation of the form's document. */
-export function toDocument({ title, summary, text, watch_for, beats, ...rest }) {
+export function toDocument({ format, system, title, summary, text, watch_for, beats, ...rest }) {
   return inOrder({
-    ...rest,
+    format,
+    system,
     title: toStoredText(title),
+    ...rest,
     ...(!isEmpty(summary) && { summary: toStoredText(summary) }),
     text: toStoredText(text),
     watch_for: hintsToDocument(watch_for),
@@ -62,7 +65,7 @@ function validate(document, { system, card }, { original, isKept }) {
   ];
 }
 
-function Editor({ data, form, formElement, texts }) {
+function Editor({ data, form, formElement, texts, draft }) {
   const { system, card, editable } = data;
   const tools = useAttempt(form);
   useEffect(() => {
@@ -78,6 +81,7 @@ function Editor({ data, form, formElement, texts }) {
       const saved = toSaved(form.document.value, texts);
       await ask("POST", data.urls.check, { document: toDocument(saved) }, { signal });
       form.replace(saved);
+      draft.markSaved();
       formElement.append(
         Object.assign(document.createElement("input"), {
           type: "hidden",
@@ -161,9 +165,9 @@ function parseJson(text) {
   }
 }
 
-export function start(root, data) {
+/** Returns the state of the setup form, which keeps the textarea `text` up to date. */
+function bindForm(root, data, text) {
   const { system, card, origin } = data;
-  const text = root.querySelector("#id_document");
   const initial = toForm(JSON.parse(text.value), system);
   const original = origin?.document.system === system.key ? toForm(origin.document, system) : null;
   // texts that were saved with another setup have been kept on purpose
@@ -175,20 +179,10 @@ export function start(root, data) {
     recordings: data.recordings,
     check: (now) => validate(now, data, { original, isKept }),
   });
-  root.querySelector(".plain-save")?.remove();
-  const place = root.querySelector("#form");
-  render(
-    html`<${Editor}
-      data=${data}
-      form=${form}
-      texts=${{ original, isKept }}
-      formElement=${root.querySelector("#scenario_form")}
-    />`,
-    place,
-  );
   effect(() => {
     const now = toDocument(form.document.value);
-    if (!same(parseJson(text.value), now)) text.value = JSON.stringify(now, null, 2);
+    text.value = JSON.stringify(now, null, 2);
+    text.dispatchEvent(new Event("input"));
     drawSketches(root, [
       {
         ...card,
@@ -200,4 +194,22 @@ export function start(root, data) {
     ]);
   });
   syncFromTextarea(text, form, system);
+  return { form, texts: { original, isKept } };
+}
+
+export function start(root, data) {
+  const formElement = root.querySelector("#scenario_form");
+  // Without a valid scenario to start from, the page has only the textarea.
+  const editor = data.card && bindForm(root, data, root.querySelector("#id_document"));
+  const draft = keepFields(formElement, editor ? { isKept: editor.texts.isKept } : {});
+  render(html`<${DraftNote} draft=${draft} />`, root.querySelector("#draft"));
+  if (!editor) {
+    formElement.addEventListener("submit", () => draft.markSaved());
+    return;
+  }
+  root.querySelector(".plain-save")?.remove();
+  render(
+    html`<${Editor} data=${data} formElement=${formElement} draft=${draft} ...${editor} />`,
+    root.querySelector("#form"),
+  );
 }

@@ -19,6 +19,7 @@ import { Sizing, newSizing, soughtBy, sizingProblems } from "./sizing.js";
 import { Field } from "../controls/fields.js";
 import { ObjectiveFields, sloProblems } from "../setup/objective.js";
 import { Options } from "../setup/schema_form.js";
+import { findHandover } from "../setup/handover.js";
 import { FormState } from "../setup/form_state.js";
 import { formOf } from "../setup/adapters.js";
 
@@ -182,13 +183,6 @@ function check(now, data) {
   ];
 }
 
-/** The document to vary: as changed on the set-up page just now, else as the scenario says. */
-function drafted(data) {
-  const draft = new URLSearchParams(window.location.search).has("draft") ? sessionStorage.getItem("distviz-draft") : null;
-  const document = draft === null ? data.document : JSON.parse(draft);
-  return document.system === data.system.key ? document : data.document;
-}
-
 /** The form as it is first offered: as the experiment before, else as the server proposes, else strategies against load. */
 function offered(document, data) {
   const { before, proposal } = data;
@@ -221,7 +215,7 @@ function firstAxes(fields, { config }, { system: { schema }, before, proposal, r
 export function start(root, data) {
   const place = root.querySelector("#form");
   if (!place) return; // no scenario chosen yet: the page is a list of links
-  const document = whole(drafted(data), data.system);
+  const document = whole(findHandover()?.document ?? data.document, data.system);
   const form = new FormState({
     root: data.system.schema, document: offered(document, data), recordings: data.recordings,
     check: (now) => check(now, data), base: { config: document.config },

@@ -18,6 +18,11 @@ export function withLanes(document, lanes) {
   return lanes.length ? { ...single, compare: lanes, compare_by_default: true } : single;
 }
 
+/** `document` without its lanes, be they saved or suggested. */
+export function withoutLanes({ compare: _lanes, compare_by_default: _isSaved, ...shared }) {
+  return shared;
+}
+
 /** The options that the lanes set themselves. */
 export function variedOptions(lanes) {
   return [...new Set(lanes.flatMap(({ config }) => Object.keys(config)))];

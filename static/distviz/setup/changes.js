@@ -5,6 +5,7 @@ import { t } from "../lib/text.js";
 import { number } from "../lib/format.js";
 import { sloText } from "../lib/slo.js";
 import { changes, said, same } from "../lib/schema.js";
+import { savedLanes } from "./carried_lanes.js";
 import { FRAME } from "./scenario_document.js";
 import { focusField } from "../controls/fields.js";
 
@@ -17,7 +18,8 @@ export function differences(before, now, system) {
   const actions = same(before.actions, now.actions) ? [] : [{ path: "actions", titles: [t("Actions")], before: before.actions, after: now.actions }];
   const promised = same(before.objective, now.objective) ? [] : [{ path: "objective", titles: [t("SLO")], before: before.objective, after: now.objective }];
   const words = Object.entries(WORDS).filter(([key]) => !same(before[key], now[key])).map(([key, title]) => ({ path: key, titles: [title], before: before[key], after: now[key] }));
-  return [...words, ...toldOtherwise(before.beats ?? [], now.beats ?? []), ...frame, ...promised, ...changes(system.schema, system.schema, before.config, now.config, "config"), ...actions];
+  const lanes = same(savedLanes(before), savedLanes(now)) ? [] : [{ path: "lanes", titles: [t("Lanes")], before: savedLanes(before), after: savedLanes(now) }];
+  return [...words, ...toldOtherwise(before.beats ?? [], now.beats ?? []), ...frame, ...promised, ...changes(system.schema, system.schema, before.config, now.config, "config"), ...actions, ...lanes];
 }
 
 function told(change, system, value) {
@@ -59,16 +61,12 @@ export function ChangeList({ list, system, name = ({ titles }) => titles.join(" 
     </li>`)}</ul>`;
 }
 
-/** A line that opens into the list of changes. `baseLanes`: the scenario's, if the form has lanes too. */
-export function Changes({ form, system, baseLanes }) {
+/** A line that opens into the list of changes. */
+export function Changes({ form, system }) {
   const list = differences(form.base.value, form.document.value, system);
-  if (baseLanes && !same(baseLanes, form.lanes.value)) list.push({ path: "lanes", titles: [t("Lanes")], before: baseLanes, after: form.lanes.value });
-  const undo = () => {
-    form.replace(form.base.value);
-    if (baseLanes) form.lanes.value = baseLanes;
-  };
+  const undo = () => form.replace(form.base.value);
   const link = ({ path, titles }) => html`<button type="button" class="link-button" onClick=${() => focusField(path)}>${titles.join(" › ")}</button>`;
-  if (!list.length) return html`<p class="small quiet-text changes-none">${t("No changes: the scenario runs with its default settings.")}</p>`;
+  if (!list.length) return html`<p class="small quiet-text changes-none">${t("No changes.")}</p>`;
   return html`<div class="changes"><details>
     <summary>${list.length === 1 ? t("1 change") : t("{count} changes", { count: list.length })}</summary>
     <${ChangeList} list=${list} system=${system} name=${link} />

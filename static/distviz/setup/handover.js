@@ -1,33 +1,36 @@
-// What the setup form hands to the form of a comparison or an experiment, and the edits of its
-// lanes that come back.
+// What the setup form hands to the form of a comparison or an experiment, and the edits that come
+// back. The receiver's address names the sender's draft, so it never gets another form's document.
 
-const DOCUMENT = "distviz-draft";
-const LANES = "distviz-draft-lanes";
-const SENDER = "distviz-draft-sender";
-const RETURNED = "distviz-draft-returned";
+import { findRecord, putRecord, removeRecord } from "./tab_records.js";
 
-/** sender: {form: the key of its draft, scenario: its key, revision, hasLanes}. */
-export function handOver(document, lanes, sender) {
-  sessionStorage.setItem(DOCUMENT, JSON.stringify(document));
-  sessionStorage.setItem(LANES, JSON.stringify(lanes));
-  sessionStorage.setItem(SENDER, JSON.stringify(sender));
+const HANDED_OVER = "distviz-handed-over";
+const HANDED_BACK = "distviz-handed-back";
+
+/**
+ * Returns the address at which the form at `url` starts from `handover`: {id: that of the sender's
+ * draft, document, revision}.
+ */
+export function handOver(url, handover) {
+  putRecord(HANDED_OVER, handover);
+  const address = new URL(url, location.href);
+  address.searchParams.set("draft", handover.id);
+  return address.href;
 }
 
-/** The form that handed its setup to this page, or null. */
-export function findSender() {
-  const isHandedOver = new URLSearchParams(location.search).has("draft");
-  return isHandedOver ? JSON.parse(sessionStorage.getItem(SENDER)) : null;
+/** What was handed to this page, if anything. */
+export function findHandover() {
+  return findRecord(HANDED_OVER, new URLSearchParams(location.search).get("draft"));
 }
 
-/** edits: {lanes, revision, shared: the changed fields of the document}, or null if there are none. */
-export function handBack(form, edits) {
-  if (edits) sessionStorage.setItem(`${RETURNED}-${form}`, JSON.stringify(edits));
-  else sessionStorage.removeItem(`${RETURNED}-${form}`);
+/** edits: {fields: those of the document that changed, revision}, or null if there are none. */
+export function handBack(id, edits) {
+  if (edits) putRecord(HANDED_BACK, { id, ...edits });
+  else removeRecord(HANDED_BACK, id);
 }
 
-/** The edits that were handed back to `form`, or null. They are returned only once. */
-export function takeBack(form) {
-  const edits = JSON.parse(sessionStorage.getItem(`${RETURNED}-${form}`));
-  handBack(form, null);
+/** The edits that were handed back to the draft `id`, if any. They are returned only once. */
+export function takeBack(id) {
+  const edits = findRecord(HANDED_BACK, id);
+  removeRecord(HANDED_BACK, id);
   return edits;
 }

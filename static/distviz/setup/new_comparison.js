@@ -4,16 +4,17 @@ import { effect, html, render, signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
 import { ask } from "../lib/rest.js";
-import { changes, choiceTitle, chosen, complete, effective, problems, said, same, union, unwrap } from "../lib/schema.js";
+import { changes, choiceTitle, chosen, complete, effective, laid, problems, said, same, union, unwrap } from "../lib/schema.js";
 import { seriesColours, strategyOf } from "../lib/series_colours.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy, Refusal } from "../controls/progress_button.js";
 import { Field } from "../controls/fields.js";
 import { applies } from "./applicable.js";
 import { Options } from "./schema_form.js";
-import { EarlierDraft, dropDraft, keepNewDraft } from "./drafts.js";
-import { findSender, handBack } from "./handover.js";
-import { UNKNOWN_REVISION, isOwn, rememberRevision, saveOwn } from "./own_scenario.js";
+import { savedLanes, withLanes, withoutLanes } from "./carried_lanes.js";
+import { Draft, DraftNote, dropDraft } from "./drafts.js";
+import { findHandover, handBack } from "./handover.js";
+import { isOwn, isStillStored, rememberRevision, saveOwn } from "./own_scenario.js";
 import { FormState } from "./form_state.js";
 import { icon } from "../lib/icons.js";
 import { withStoryOf, withoutInherited } from "./inherited_texts.js";
@@ -55,9 +56,7 @@ function editsOf(node, root, before, after) {
 
 function lanesFrom(proposal, document, system) {
   return proposal.map((lane) => {
-    const overlaid = { ...document.config };
-    for (const [key, value] of Object.entries(lane.config)) overlaid[key] = changesKind(system, key, overlaid[key], value) ? value : { ...overlaid[key], ...value };
-    const config = complete(system.schema, system.schema, overlaid);
+    const config = complete(system.schema, system.schema, laid(document.config, lane.config));
     return { title: lane.title, titled: lane.title ? config : null, differs: Object.keys(lane.config), config };
   });
 }
@@ -68,27 +67,26 @@ function laneTitle(lane, index, system, shared) {
   return holds ? lane.title : titleOf(lane, system, shared, t("Lane {number}", { number: index + 1 }));
 }
 
-/** Whether `value` replaces the old one as a whole: a list, a plain value, another choice. */
-function changesKind(system, key, old, value) {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return true;
-  const tag = union(unwrap(system.schema.properties[key], system.schema).node, system.schema)?.tag;
-  return tag !== undefined && tag in value && value[tag] !== old?.[tag];
+/** The scenario that the form describes, with its lanes. */
+function toDocument({ lanes, ...shared }, system) {
+  return withLanes(shared, describeLanes(lanes, shared.config, system));
 }
 
 /** Saves the lanes, with the setup that they share, and opens the scenario. */
-async function saveLanes({ data, form, sender }, signal) {
-  const { lanes: _lanes, ...document } = form.document.value;
+async function saveLanes({ data, form, handover }, signal) {
   const base = whole(data.document, data.system);
-  const edit = { edited: withStoryOf(base, document), lanes: asked(form.document.value, data).lanes, base, revision: form.revision.value };
-  if (!(await saveOwn(edit, data, signal))) return;
-  if (sender) {
-    dropDraft(sender.form);
-    handBack(sender.form, null);
+  const edit = { edited: withStoryOf(base, toDocument(form.document.value, data.system)), base, revision: form.revision.value };
+  const saved = await saveOwn(edit, data, signal);
+  if (!saved) return;
+  form.draft.markSaved(saved.revision);
+  if (handover) {
+    dropDraft(handover.id);
+    handBack(handover.id, null);
   }
   window.location.assign(data.scenario.url);
 }
 
-function NewComparison({ data, form, earlier, sender }) {
+function NewComparison({ data, form, handover }) {
   const { system, who, urls } = data;
   const { task, refusal, attempt } = useAttempt(form);
   const { lanes } = form.document.value;
@@ -99,14 +97,13 @@ function NewComparison({ data, form, earlier, sender }) {
   const submit = (event) => {
     event.preventDefault();
     attempt(t("Starting the comparison"), async ({ signal }) => {
-      const made = await ask("POST", urls.comparisons, asked(form.document.value, data), { signal });
+      const made = await ask("POST", urls.comparisons, await asked(form.document.value, data), { signal });
       rememberRevision(made.id, form.revision.value);
       await visit(made.url);
     });
   };
-  const save = () => attempt(t("Saving"), ({ signal }) => saveLanes({ data, form, sender }, signal));
+  const save = () => attempt(t("Saving"), ({ signal }) => saveLanes({ data, form, handover }, signal));
   return html`<form class="stack" noValidate onSubmit=${submit}>
-    <${EarlierDraft} ...${earlier} />
     <div class="lanes">
       ${lanes.map((lane, index) => html`<${Lane} key=${index} ...${{ form, system, lane, index }} colour=${colours[index]}
         remove=${lanes.length > LEAST ? () => setLanes(lanes.filter((other) => other !== lane)) : null} />`)}
@@ -152,16 +149,34 @@ function Lane({ form, system, lane, index, colour, remove }) {
 }
 
 /** What the server is asked: the scenario (the document where it was changed), and for each lane only what differs. */
-function asked({ lanes, ...document }, { system, scenario, document: saved, based_on }) {
-  const [rest, known] = [document, whole(saved, system)].map(({ compare, ...each }) => each);
+async function asked({ lanes, ...document }, data) {
+  const { system, scenario, based_on } = data;
+  const [rest, known] = [document, whole(data.document, system)].map(withoutLanes);
+  const isStored = same(rest, known) && (await isStillStored(data));
   return {
-    ...(scenario && !scenario.unsaved && same(rest, known) ? { scenario: scenario.key } : { document: withoutInherited(rest, known, { system, scenario }), based_on }),
-    lanes: lanes.map((lane, index) => ({
-      title: laneTitle(lane, index, system, document.config),
-      config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, document.config))
-        .map((key) => [key, effective(system.schema.properties[key], system.schema, lane.config[key])])),
-    })),
+    ...(isStored ? { scenario: scenario.key } : { document: withoutInherited(rest, known, { system, scenario }), based_on }),
+    lanes: describeLanes(lanes, document.config, system),
   };
+}
+
+/** The form's lanes as a document has them. */
+function describeLanes(lanes, shared, system) {
+  return lanes.map((lane, index) => ({
+    title: laneTitle(lane, index, system, shared),
+    config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, shared))
+      .map((key) => [key, toOverride(system.schema.properties[key], system.schema, shared[key], lane.config[key])])),
+  }));
+}
+
+/** What must be laid over the `shared` value of an option to get `own`. It spells out the defaults that `own` omits and `shared` does not have. */
+function toOverride(raw, root, shared, own) {
+  const value = effective(raw, root, own);
+  const { node } = unwrap(raw, root);
+  const both = union(node, root);
+  const { properties } = both ? chosen(both, value).node : node;
+  if (!properties || !value || !shared || (both && value[both.tag] !== shared[both.tag])) return value;
+  const inner = Object.keys(properties).filter((key) => key in shared).map((key) => [key, toOverride(properties[key], root, shared[key], value[key])]);
+  return { ...value, ...Object.fromEntries(inner) };
 }
 
 /** An option, and those that are drawn in its picture or were changed from there, as threats are by the new name of a part. */
@@ -178,18 +193,9 @@ function check({ lanes, ...document }, system) {
   return [...frameProblems(document), ...sloProblems(document.objective, "objective"), ...inside, ...alike];
 }
 
-/** The document to compare on: as changed on the set-up page just now, else as the scenario says. */
-function drafted(data) {
-  const draft = new URLSearchParams(window.location.search).has("draft") ? sessionStorage.getItem("distviz-draft") : null;
-  const document = draft === null ? data.document : JSON.parse(draft);
-  return document.system === data.system.key ? document : data.document;
-}
-
 /** The lanes that the setup page handed over, else those of an uploaded document, else the proposed ones. */
-function firstLanes(data, document) {
-  const drafted = new URLSearchParams(window.location.search).has("draft") ? JSON.parse(sessionStorage.getItem("distviz-draft-lanes")) : null;
-  const fits = drafted?.length > 0 && drafted.every(({ config }) => Object.keys(config).every((key) => key in data.system.schema.properties));
-  if (fits) return drafted;
+function firstLanes(data, document, handover) {
+  if (handover && savedLanes(document).length > 0) return savedLanes(document);
   const saved = whole(data.document, data.system);
   const isUploaded = document.compare?.length > 0 && !same(document.compare, saved.compare);
   const lanes = isUploaded ? document.compare.map(({ title, config }) => ({ title: title.en ?? title, config })) : withOwnChoice(data.lanes, document, saved);
@@ -204,33 +210,27 @@ function withOwnChoice(lanes, document, saved) {
   return [{ title: "", config: { [key]: own } }, ...lanes.filter(({ config }) => (config[key]?.name ?? config[key]) !== (own?.name ?? own))];
 }
 
-/** The revision on which the form's first values are based. */
-function firstRevision({ scenario }, sender) {
-  if (!sender || !isOwn(scenario)) return scenario?.revision;
-  return sender.scenario === scenario.key ? sender.revision : UNKNOWN_REVISION;
-}
-
 /** What the setup form takes over if the user returns to it: null while the form is as it was at `first`. */
-function describeEdits(form, first, data) {
-  const now = form.document.value;
-  if (same(now, first)) return null;
-  const changed = [...Object.keys(FRAME), "objective"].filter((key) => !same(now[key], first[key]));
-  const shared = Object.fromEntries(changed.map((key) => [key, now[key] ?? null]));
-  return { lanes: asked(now, data).lanes, shared, revision: form.revision.value };
+function describeEdits(form, first, { system }) {
+  if (same(form.document.value, first)) return null;
+  const { lanes: _lanes, ...before } = first;
+  const now = toDocument(form.document.value, system);
+  const changed = Object.keys({ ...before, ...now }).filter((key) => !same(now[key], before[key]));
+  return { fields: Object.fromEntries(changed.map((key) => [key, now[key] ?? null])), revision: form.revision.value };
 }
 
 export function start(root, data) {
   const place = root.querySelector("#form");
   if (!place) return; // no scenario chosen yet: the page is a list of links
-  const document = whole(drafted(data), data.system);
-  const all = { ...document, lanes: lanesFrom(firstLanes(data, document), document, data.system) };
+  const handover = findHandover();
+  const document = whole(handover?.document ?? data.document, data.system);
+  const all = { ...document, lanes: lanesFrom(firstLanes(data, document, handover), document, data.system) };
   const form = new FormState({
     root: data.system.schema, document: all, recordings: data.recordings, check: (now) => check(now, data.system),
     base: { ...all, lanes: undefined },
   });
-  const sender = findSender();
-  form.revision = signal(firstRevision(data, sender));
-  const earlier = keepNewDraft({ document: form.document, ...(isOwn(data.scenario) && { revision: form.revision }) }, `comparison/${data.scenario?.key}`);
-  if (sender?.hasLanes) effect(() => handBack(sender.form, describeEdits(form, all, data)));
-  render(html`<${NewComparison} data=${data} form=${form} earlier=${earlier} sender=${sender} />`, place);
+  form.revision = signal((handover ?? data.scenario)?.revision);
+  form.draft = new Draft(`comparison/${data.scenario?.key}`, { document: form.document, revision: form.revision }, document);
+  if (handover && savedLanes(document).length > 0) effect(() => handBack(handover.id, describeEdits(form, all, data)));
+  render(html`<${DraftNote} draft=${form.draft} /><${NewComparison} data=${data} form=${form} handover=${handover} />`, place);
 }

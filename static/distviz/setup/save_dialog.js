@@ -14,8 +14,9 @@ function inLanguage(text = "") {
 /** What was typed when the dialog had to close over an error in the form behind it. */
 let interrupted = null;
 
-/** Saves `document` under a title of its own; `isCopy`: it has another scenario's. `fail` gets a refusal of anything but the title and text. */
-export function SaveDialog({ url, document, isCopy, close, fail }) {
+/** Saves `document` under a title of its own; `isCopy`: it has another scenario's. `saved` is called before the new scenario opens.
+ *  `fail` gets a refusal of anything but the title and text. */
+export function SaveDialog({ url, document, isCopy, saved, close, fail }) {
   const dialog = useRef(null);
   const [title, setTitle] = useState(interrupted?.title ?? (isCopy ? t("{title} (my copy)", { title: inLanguage(document.title) }) : inLanguage(document.title)));
   const [text, setText] = useState(interrupted?.text ?? inLanguage(document.text));
@@ -36,7 +37,9 @@ export function SaveDialog({ url, document, isCopy, close, fail }) {
           if (error.field !== "confirm") throw error;
           return window.confirm(error.message) && post("?confirm=true");
         });
-        if (made) window.location.assign(made.url ?? `/scenarios/${made.key}/`);
+        if (!made) return;
+        saved();
+        window.location.assign(made.url ?? `/scenarios/${made.key}/`);
       } catch (error) {
         if (error.field === undefined) throw error;
         if (/^(document\.)?(title|text|visibility)$/.test(error.field) || !error.field) return setWrong(error);

@@ -37,7 +37,7 @@ export function bindStressButton(button, getBody) {
     note.remove();
     button.setAttribute("aria-disabled", "true");
     try {
-      await startStressTest(getBody());
+      await startStressTest(await getBody());
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       note.textContent = error.message;
