@@ -63,7 +63,7 @@ export class Draft {
     this.#write(this.#stored.value.values);
   }
 
-  /** Ends the draft, because the form's values have been saved as `version`. */
+  /** Ends the draft, whose values are saved. A page that stays open gives the new `version`. */
   markSaved(version) {
     this.#stored.value = { version, values: this.#read() };
   }

@@ -76,9 +76,8 @@ function toDocument({ lanes, ...shared }, system) {
 async function saveLanes({ data, form, handover }, signal) {
   const base = whole(data.document, data.system);
   const edit = { edited: withStoryOf(base, toDocument(form.document.value, data.system)), base, revision: form.revision.value };
-  const saved = await saveOwn(edit, data, signal);
-  if (!saved) return;
-  form.draft.markSaved(saved.revision);
+  if (!(await saveOwn(edit, data, signal))) return;
+  form.draft.markSaved();
   if (handover) {
     dropDraft(handover.id);
     handBack(handover.id, null);
