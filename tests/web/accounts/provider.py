@@ -5,6 +5,7 @@ import threading
 import time
 from base64 import b64decode, urlsafe_b64encode
 from hashlib import sha256
+from html import escape
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qs, parse_qsl, unquote_plus, urlencode, urlsplit
 
@@ -58,6 +59,8 @@ class Answer(BaseHTTPRequestHandler):
     """The provider's endpoints."""
 
     def do_GET(self):
+        if self.path.startswith("/authorize?"):
+            return self.ask_for_consent()
         url = self.server.url
         self.say(
             {
@@ -81,6 +84,13 @@ class Answer(BaseHTTPRequestHandler):
             self.say(self.server.token(form))
         else:
             self.say({"error": "invalid_client"}, 401)
+
+    def ask_for_consent(self):
+        """A page with a link, so that a real browser returns to the client from another site."""
+        self.send_response(200)
+        self.send_header("Content-Type", "text/html")
+        self.end_headers()
+        self.wfile.write(f'<link rel=icon href=data:,><a href="{escape(self.server.authorise(self.path))}">Continue</a>'.encode())
 
     def say(self, value, status=200):
         self.send_response(status)
