@@ -42,7 +42,7 @@ def allowed_failure_share(objective: Objective | None) -> float:
 def served(load: Load, objective: Objective | None, stability: Stability, missed: int, sent: int) -> LoadVerdict:
     """Whether enough requests succeeded. missed: the unanswered ones. sent: all, including those still in flight."""
     too_short, in_flight = stability.code == "too_short", sent - load.ok - missed
-    return service.judge(stability.stable, load.ok, missed, allowed_failure_share(objective), too_short, in_flight)
+    return service.judge(stability.stable, load.ok, missed, allowed_failure_share(objective), too_short, in_flight, missed - load.failed)
 
 
 def account(load: Load, objective: Objective, missed: int, latencies: Tail | None = None) -> RequestCounts:

@@ -56,7 +56,7 @@ def missed_share(queues: Queues) -> float:
 def with_messages(requests: LoadVerdict, queues: Queues, most: float, stable: bool) -> LoadVerdict:
     """Combine the verdict on the requests with the outcome of the messages. `most` is the fraction of messages that may fail."""
     used = _used(queues).values()
-    if not used or requests.template in (service.NONE_SUCCEEDED, service.FAILED):
+    if not used or requests.template in (service.NONE_SUCCEEDED, service.FAILED, service.FAILED_OR_HANGING):
         return requests
     if failure := _worst(queues, most, stable):
         return failure

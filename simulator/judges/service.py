@@ -38,6 +38,10 @@ TOO_SHORT_IN_FLIGHT = N_(
 NOTHING = N_("Nothing was measured: no legitimate request was sent after the warm-up.")
 NONE_SUCCEEDED = N_("Load not sustained: no request succeeded. Unsuccessful requests: {count}.")
 FAILED = N_("Error limit exceeded: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
+FAILED_OR_HANGING = N_(
+    "Error limit exceeded: {failed} of {count} requests ({share} %) failed or hang, {hanging} of them still without a response; "
+    "the limit is {most} %."
+)
 GROWS = N_("Load not sustained: a queue keeps growing.")
 HANGING = N_("Load not sustained: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
 STORED = N_("Load not sustained: a queue keeps growing, so queueing delay keeps rising.")
@@ -84,13 +88,20 @@ def unanswered(ok: int, failed: int, hanging: int) -> int:
 
 
 def judge(
-    stable: bool, succeeded: int, failed: int, max_error_rate: float = MAX_ERROR_RATE, too_short: bool = False, unfinished: int = 0
+    stable: bool,
+    succeeded: int,
+    failed: int,
+    max_error_rate: float = MAX_ERROR_RATE,
+    too_short: bool = False,
+    unfinished: int = 0,
+    hanging: int = 0,
 ) -> LoadVerdict:
     """Check whether a load was sustained, given how many of its requests succeeded and failed.
 
     max_error_rate: the limit on the error rate.
     too_short: the run is too short to determine stability.
     unfinished: requests still in flight that are not counted in `failed`.
+    hanging: requests still in flight that are counted in `failed`.
     """
     count = succeeded + failed
     if not count:
@@ -98,11 +109,11 @@ def judge(
     if not succeeded:
         return LoadVerdict(False, NONE_SUCCEEDED, {"count": f"{count:,}"})
     if failed > max_error_rate * count:
-        return LoadVerdict(
-            False,
-            FAILED,
-            {"failed": f"{failed:,}", "count": f"{count:,}", "share": percent_ceil(failed / count), "most": f"{100 * max_error_rate:.6g}"},
-        )
+        share, most = percent_ceil(failed / count), f"{100 * max_error_rate:.6g}"
+        values = {"failed": f"{failed:,}", "count": f"{count:,}", "share": share, "most": most}
+        if hanging:
+            return LoadVerdict(False, FAILED_OR_HANGING, values | {"hanging": f"{hanging:,}"})
+        return LoadVerdict(False, FAILED, values)
     if not stable:
         return LoadVerdict(False, GROWS)
     if unfinished > 0:

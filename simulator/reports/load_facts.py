@@ -9,6 +9,7 @@ from simulator.engine.metrics.timeline import Backlog, Queue
 from simulator.engine.words import N_
 from simulator.judges.thresholds import SERIOUS_REQUESTS
 from simulator.reports import quantities
+from simulator.reports.columns import value_at
 from simulator.reports.facts import LASTING, Fact
 from simulator.reports.model import Severity
 from simulator.reports.quantities import Quantity
@@ -135,6 +136,17 @@ def _measure_service_rate(result: Result, found: Growth) -> float:
     if not result.timeline or first >= len(totals) - 1:
         return 0
     return found._replace(first=first, from_ns=result.timeline["t_ns"][first]).per_s(totals)
+
+
+def name_extra_attempts(result: Result) -> str:
+    """The checker's sentence about an overload, if retries or hedged requests are enough to explain it; otherwise empty."""
+    attempts = _extra_attempts(result) if result.summary.get("stable") is False else ""
+    if not attempts:
+        return ""
+    hedged = N_("Unstable: with its retries and hedged requests, the load exceeds what the servers can handle.")
+    retried = N_("Unstable: with its retries, the load exceeds what the servers can handle.")
+    is_hedged = value_at(result.document.config, "hedging.after_ms") is not None
+    return joined(Phrase(hedged if is_hedged else retried), attempts)
 
 
 def _explain_growth(result: Result) -> str:

@@ -13,7 +13,7 @@ from simulator.reports.facts import Fact
 from simulator.reports.headline import headline
 from simulator.reports.latency_claims import with_late_share, with_percentiles
 from simulator.reports.limit_claims import name_limit
-from simulator.reports.load_facts import failed_during, load_facts
+from simulator.reports.load_facts import failed_during, load_facts, name_extra_attempts
 from simulator.reports.member_facts import member_facts
 from simulator.reports.model import Report, Severity
 from simulator.reports.repeated_charts import without_repeated_charts
@@ -126,6 +126,8 @@ def has_episode(summary: Mapping[str, object], timeline: Timeline | None) -> boo
 def corrected_sentences(result: Result) -> dict[str, str]:
     """Replacements for those sentences of the summary that its report contradicts, by key."""
     corrected = _sentences_of_episode(result)
+    if overload := name_extra_attempts(result):
+        corrected["stability"] = overload
     service = corrected.get("service") or result.sentence("service")
     return corrected | {"service": with_logged_failures(result, service)} if service and logged_failures([result]) else corrected
 

@@ -34,7 +34,7 @@ def result_of(run: RunData, summary: StageSummary | None) -> Result | None:
 def corrections(run: RunData) -> dict[str, str]:
     """See run.corrected_sentences. Most runs need none, and their scenario is then not parsed."""
     summary = run.summary or {}
-    may_need_some = "recording" in summary or has_episode(summary, summary.get("timeline"))
+    may_need_some = "recording" in summary or summary.get("stable") is False or has_episode(summary, summary.get("timeline"))
     result = result_of(run, summary) if may_need_some else None
     return corrected_sentences(result) if result else {}
 

@@ -168,3 +168,17 @@ def test_a_guarantee_that_was_not_checked_does_not_hold_by_luck(acknowledge, lis
     for report in (distviz.simulate(document).report, distviz.hunt(document, seeds=1).report):
         [table] = [table for table in report.tables if table.key == "invariants"]
         assert sum("only for designs" in row.name for row in table.rows) == listed
+
+
+def test_minority_failures_while_the_majority_is_idle_are_no_outage():
+    run = distviz.simulate("store-cut-consistent")
+    (stall, *_shorter) = sorted(run.result.timeline["stalls"], key=lambda stall: stall["from_ns"] - stall["until_ns"])
+    assert stall["until_ns"] - stall["from_ns"] > S and "failures" in kinds(run)
+    assert "outage" not in kinds(run)
+
+
+def test_a_retry_storm_explains_its_overload_and_both_counts_of_failures():
+    summary = distviz.simulate("retry-storm").summary
+    failed, hanging = (int(summary["service_values"][name].replace(",", "")) for name in ("failed", "hanging"))
+    assert failed - hanging == summary["failed"] and 0 < hanging <= summary["in_system"]
+    assert f"{sum(server['sent'] for server in summary['servers']):,}" in summary["stability"]

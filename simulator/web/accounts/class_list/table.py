@@ -30,7 +30,7 @@ _MAILBOX = re.compile(rf'(?:(?:"([^"@]*+)" *|([^<@;|\t\d]*+))<)?([^\s<>"@{_SEPAR
 
 
 class Row(NamedTuple):
-    """The cells of one person by field. `label` is the row's first cell that is not blank; `overlong`: it has more cells than the header."""
+    """The cells of one person by field. `label` is the row's first filled cell; `overlong`: it has more cells than the header."""
 
     line: int
     cells: dict[str, str]
