@@ -11,6 +11,7 @@ from simulator.scenarios import library
 from simulator.scenarios.document import ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.recordings.recording import Recording
+from simulator.studies.fix.diagram import plan as sizing
 from simulator.studies.fix.diagram import subject as diagram
 from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request
@@ -105,6 +106,20 @@ def test_the_table_has_every_cell_of_the_stress_test_with_its_numbers(raw, choic
         share, expected = same.values["failed_or_late"], cell.values["failed_or_late"]
         assert (share.value, share.text, same.state == "pass") == (expected.value, expected.text, cell.state == "pass")
     assert result.seeds == shown.seeds and not set(search.plan["seeds"]["search"]) & set(search.plan["seeds"]["confirm"])
+
+
+@pytest.mark.proof
+def test_every_single_point_of_failure_is_a_goal_and_the_headline_counts_what_is_not(monkeypatch):
+    monkeypatch.setattr(sizing, "SIZES", (sizing.Size(True, 1, 0),))
+    request = {"tests": ["one_down", "errors"], "seeds": 2, "fault_s": 20, "locks": ["limits"]}
+    roles = prepare(scenario(*CHAIN), **request).roles
+    assert [roles[f"one_down:{name}"] for name in ("web", "shop", "stock")] == ["goal"] * 3
+
+    result = search_fix(parse(scenario(*CHAIN)), request)
+    [best] = (row for row in result.rows if row.key == result.best)
+    failed = [test for test, cell in zip(result.tests, best.cells, strict=True) if cell.state != "pass" and roles[test.key] == "rest"]
+    assert all(part["instances"] > 1 for part in result.fixes[-1].config["parts"][1:])
+    assert len(failed) == 1 and "one failing test" in result.headline and failed[0].title in result.caveat
 
 
 def test_the_own_test_keeps_a_varying_load_and_the_nemesis():

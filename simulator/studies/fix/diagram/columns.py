@@ -20,13 +20,14 @@ OWN_STEADY = f"{OWN}:steady"
 class Scouted(NamedTuple):
     """A test of the user's diagram. harm: the share of requests that failed or were late, plus 1 if it has a worse consequence.
 
-    bottleneck: the component that the fault saturates, if any.
+    bottleneck: the component that the fault saturates, if any. is_single_point: it shows a single point of failure.
     """
 
     column: Column
     passes: bool
     harm: float
     bottleneck: str
+    is_single_point: bool
 
 
 def list_whole_tests(layout: Layout) -> list[Column]:
@@ -57,16 +58,20 @@ def list_cells(layout: Layout, setup: Setup, utilisations: Mapping[str, float]) 
             yield Column(key=key, role="goal" if role == "goal" else "check", row=row, test=test)
 
 
-def choose_cells(layout: Layout, cells: Sequence[Scouted], needs_goal: bool) -> tuple[list[Column], list[Column]]:
-    """(the columns to search on, the cells that fail but are no goal). needs_goal: there is no other test to pass."""
+def choose_cells(layout: Layout, cells: Sequence[Scouted], needs_goal: bool) -> list[Column]:
+    """The columns to search on. needs_goal: there is no other test to pass.
+
+    A remedy for one cell of a fault often helps in its others. That for a single point of failure never does, so each is a goal.
+    """
     ranked = _rank(cells)
     selected = [cell for cell in ranked if cell.column["role"] == "goal"]
     failing = [cell.column for cell in selected if not cell.passes]
     goals = (failing or [cell.column for cell in selected if needs_goal])[: layout["goals"]]
+    goals += [cell.column for cell in selected if cell.is_single_point and cell.column not in goals]
     others = [cell.column for cell in ranked if cell.column not in goals and (cell.passes or cell.column["role"] == "check")]
-    spare = layout["spare_checks"] + (layout["goals"] - len(goals)) // 2
+    spare = layout["spare_checks"] + max(0, layout["goals"] - len(goals)) // 2
     checks = [column | {"role": "guard"} if column["role"] == "goal" else column for column in others[:spare]]
-    return [*goals, *checks], failing[layout["goals"] :]
+    return [*goals, *checks]
 
 
 def list_rest(layout: Layout, config: Config, cells: Sequence[Column], searched: Sequence[Column]) -> list[Column]:

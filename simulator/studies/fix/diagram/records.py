@@ -33,15 +33,15 @@ class Column(TypedDict):
 
 
 class Findings(TypedDict):
-    """The details of the setup. left_out: the selected cells that failed on one seed, but are no goal.
+    """The details of the setup.
 
-    unscouted: only from earlier releases, which did not run every cell: how many they left out.
+    Only from earlier releases, which did not run every cell: left_out, those that failed but are no goal; unscouted, how many had no run.
     """
 
     stress: stress.Setup
     observed: Observed
     columns: list[Column]
-    left_out: list[Column]
+    left_out: NotRequired[list[Column]]
     unscouted: NotRequired[int]
 
 

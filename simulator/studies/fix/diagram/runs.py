@@ -49,7 +49,7 @@ class Tester:
         """What the choice of the goals needs."""
         judged = self._judge(column, False)
         is_grave = bool(judged.violated or judged.never_recovers or judged.lost)
-        return Scouted(column, judged.passes, judged.share + is_grave, judged.saturated)
+        return Scouted(column, judged.passes, judged.share + is_grave, judged.saturated, judged.loss is Loss.SINGLE_POINT)
 
     def _judge(self, column: Column, follows: bool) -> Judged:
         test, baseline = self._details["tests"][column["test"]], self.trials.baseline
@@ -68,14 +68,14 @@ def find_setup(lab: Lab, plan: DiagramPlan) -> DiagramSetup:
     cells = list(list_cells(layout, healthy, utilisations))
     scouted = [tester.scout(column) for column in cells[: layout["scouted"]]]
     wanted = [column for column in whole if column["role"] != "check"]
-    chosen, left_out = choose_cells(layout, scouted, needs_goal=not wanted)
+    chosen = choose_cells(layout, scouted, needs_goal=not wanted)
     columns = [*whole, *chosen, *list_rest(layout, get_diagram(lab.document), cells, [*whole, *chosen])]
     columns.sort(key=lambda column: (get_args(Role).index(column["role"]), column["key"] not in CHECKS))
     goals = [cell for column in chosen for cell in scouted if cell.column == column and column["role"] == "goal"]
     failed = [(cell, tester.trials.build(cell.column)) for cell in (*map(tester.scout, wanted), *goals) if not cell.passes]
     troubled = _list_troubled(failed, sorted(utilisations, key=lambda name: -utilisations[name]))
     observed = observation.sum_up(troubled, [action for _cell, trial in failed for action in trial.actions])
-    findings = Findings(stress=healthy, observed=observed, columns=columns, left_out=left_out)
+    findings = Findings(stress=healthy, observed=observed, columns=columns)
     return DiagramSetup(
         menu=build_menu(list_unlocked(lab.document, request, observed), request),
         tests=[SetupTest(key=column["key"], role=column["role"]) for column in columns],

@@ -31,6 +31,8 @@ NONE_BETTER = (
 )
 OUT_OF_REACH = N_("Nothing that was found meets the SLO even without a fault, so check the SLO against your service times.")
 BOTH = N_("{first}; {second}")
+UNSEARCHED = (N_("{claim}; one failing test was not searched"), N_("{claim}; {count} failing tests were not searched"))
+MAX_NAMED = 4
 
 
 class Recommendation(NamedTuple):
@@ -60,6 +62,18 @@ def list_claims(sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: E
     if sheet.texts.weakness and sheet.list_passed(own) != sheet.evidence.goals:  # it takes the place of the count
         return claims
     return add_undecided(claims, len(sheet.evidence.undecided))
+
+
+def admit_unsearched(claims: Sequence[str], tests: Sequence[int]) -> list[str]:
+    """`claims` with the number of tests that still fail, and that the search did not try to pass."""
+    return [counted(len(tests), UNSEARCHED, claim=claim) if tests else claim for claim in claims]
+
+
+def name_unsearched(sheet: Sheet, tests: Sequence[int]) -> str:
+    """A sentence on those tests, if there are any."""
+    titles = [sheet.quote(test) for test in tests[:MAX_NAMED]]
+    titles += [Phrase(N_("{count} more"), count=len(tests) - MAX_NAMED)] if tests[MAX_NAMED:] else []
+    return Phrase(N_("To save time, the search did not look for changes that pass {tests}."), tests=listed(titles)) if tests else ""
 
 
 def claim_no_fix(failure: str, alternative: Entry | None) -> str:

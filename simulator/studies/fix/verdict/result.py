@@ -101,7 +101,7 @@ def describe_search(start: FixResult, outcome: Outcome, texts: SetupTexts, descr
     rejected = tuple(describe_rejected(sheet, key, rival, describe(rival), test) for key, (rival, test) in rivals)
     if texts.refusal:
         return _refuse(result, GapTexts(Phrase(MISMATCH), texts.refusal), texts.warnings)
-    return _add_verdict(replace(result, rejected=rejected), sheet, own, fixes, alternative)
+    return _add_verdict(replace(result, rejected=rejected), sheet, entries, outcome.evidence.rest)
 
 
 def _state_basis(sheet: Sheet, fixes: Sequence[Entry], checks: Sequence[int], seeds: int) -> str:
@@ -149,7 +149,10 @@ def _choose_severity(passed: bool | None, has_fix: bool) -> Severity:
     return Severity.OK if passed else Severity.WARNING if has_fix else Severity.FAILURE
 
 
-def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[Entry], alternative: Entry | None) -> FixResult:
+def _add_verdict(result: FixResult, sheet: Sheet, entries: Sequence[Entry], rest: Sequence[int]) -> FixResult:
+    """entries: the user's setup first. rest: the tests in which a fix is only confirmed."""
+    own, fixes = entries[0], [entry for entry in entries if entry.key in (SETTINGS, SERVERS)]
+    alternative = next((entry for entry in entries if entry.key == ALTERNATIVE), None)
     texts, counts = sheet.texts, [len(sheet.list_passed(entry)) for entry in (own, *fixes)]
     passed, is_solved = _judge(sheet, [own]), _judge(sheet, [own, *fixes])
     findings = [
@@ -160,10 +163,12 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
     failure = claim_failure(sheet, best or own)
     trade = claim_trade(sheet, best or own, alternative)
     no_fix = [verdict.claim_no_fix(failure, alternative)] if failure and not best else []
+    unsearched = [test for test in rest if all(test not in sheet.list_passed(entry) for entry in (own, *fixes))]
+    claims = safe_claims or trade or no_fix or verdict.list_claims(sheet, own, fixes, alternative)
     report = Report(
         "fix",
         _choose_severity(passed, bool(fixes)),
-        headline(texts.marks, safe_claims or trade or no_fix or verdict.list_claims(sheet, own, fixes, alternative)),
+        headline(texts.marks, verdict.admit_unsearched(claims, unsearched)),
         result.basis,
         tuple(capitalised(text) for text in (*texts.marks, *texts.assumptions)),
         tuple(findings),
@@ -179,6 +184,7 @@ def _add_verdict(result: FixResult, sheet: Sheet, own: Entry, fixes: Sequence[En
     caveat = joined(
         texts.scope,
         *doubts,
+        verdict.name_unsearched(sheet, unsearched),
         unsafety if best or trade else "",
         "" if safe_claims else describe_safety(sheet, best or own),
         explain_unsafety(sheet, [own, *fixes], alternative) if (alternative or not failure) and not trade else "",

@@ -16,7 +16,6 @@ from simulator.studies.stress.verdict.model import StressTest
 from simulator.studies.stress.verdict.tables import describe_test
 
 MAX_NAMED = 4
-NOT_PURSUED = N_("To save time, the search did not look for changes that pass {tests}.")
 NOT_RUN = N_("To save time, the search leaves out other tests that your diagram fails: {tests}. Run the stress test on the fix.")
 """For a search that an earlier release stored."""
 CELL_TITLES = {
@@ -50,11 +49,11 @@ def describe_search_test(layout: Layout, column: Column) -> StressTest:
 
 
 def list_omissions(layout: Layout, findings: Findings) -> Iterator[str]:
-    """Sentences on the tests of the stress test that the search did not try to pass."""
-    if left_out := findings["left_out"]:
+    """Sentences on the tests of the stress test that the search of an earlier release did not run."""
+    if "table" not in layout and (left_out := findings["left_out"]):
         titles: list[str] = [quoted(describe_search_test(layout, column).title) for column in left_out[:MAX_NAMED]]
         titles += [Phrase(N_("{count} more"), count=len(left_out) - MAX_NAMED)] if left_out[MAX_NAMED:] else []
-        yield Phrase(NOT_PURSUED if "table" in layout else NOT_RUN, tests=listed(titles))
+        yield Phrase(NOT_RUN, tests=listed(titles))
     if findings.get("unscouted"):
         forms = (
             N_("To save time, {count} test of a less busy component was not run."),
