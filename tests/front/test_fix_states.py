@@ -136,3 +136,12 @@ def test_an_adopted_fix_opens_the_stress_test_of_the_saved_scenario(page: Page, 
     find_button(page, "Use as my setup").click()
     page.wait_for_url(NEXT_PAGE)
     assert bodies == [{"scenario": "fixed"}]
+
+
+def test_an_adopted_fix_of_a_diagram_opens_its_canvas(page: Page, site: Site) -> None:
+    site.answer(f"{API}1/scenario/", lambda _: told({"key": "fixed", "url": "/scenarios/fixed/"}, 201))
+    runs, stress_tests = record_posts(site, "/api/runs/"), record_posts(site, "/api/stress-tests/")
+    open_page(page, site, describe(replace(FINISHED, subject="diagram")))
+    find_button(page, "Use as my setup").click()
+    page.wait_for_url(NEXT_PAGE)
+    assert (runs, stress_tests) == ([{"scenario": "fixed"}], [])

@@ -158,7 +158,11 @@ function Buttons({ search, fix, view, actions }) {
         type="button"
         class="button"
         aria-disabled=${isBusy}
-        title=${t("Save the scenario with this fix, and run its stress test")}
+        title=${
+          search.fix.subject === "diagram"
+            ? t("Save the diagram with this fix, and open it")
+            : t("Save the scenario with this fix, and run its stress test")
+        }
         onClick=${actions.adopt}
       >
         ${t("Use as my setup")}

@@ -14,11 +14,12 @@ export const server = {
   /** The address from which the scenario with the fix of this key is downloaded. */
   locateScenario: (search, key) => `${FIXES}${search.id}/scenario/?${new URLSearchParams({ key })}`,
 
-  /** Saves that scenario and opens its stress test. */
+  /** Saves that scenario, and opens its canvas if it is a diagram, or else its stress test. */
   async adopt(search, key) {
     const saved = await ask("POST", `${FIXES}${search.id}/scenario/`, { key });
     try {
-      await startStressTest({ scenario: saved.key });
+      if (search.fix.subject !== "diagram") return await startStressTest({ scenario: saved.key });
+      location.assign((await ask("POST", "/api/runs/", { scenario: saved.key })).url);
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       location.assign(saved.url); // another click would save a second copy
