@@ -34,6 +34,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
                  "configure_url": see runs/configure.py | null, "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
                  "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see stage/concept_links.py,
+                 "diagram": on a workbench, see workbench/diagrams.py | null,
                  and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
 compare_new.html    GET /compare/new/?scenario=<key>, ?system=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/
@@ -128,6 +129,7 @@ from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters
 from simulator.web.system_modules import system_module
 from simulator.web.who import remembered
+from simulator.web.workbench.diagrams import describe_run
 
 
 FORMATS = ["csv", "jsonl", "combined", "gz"]
@@ -232,7 +234,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "page_data": with_concepts(rows[0], data_of(
             request, **data, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            configure_url=configure_url(rows[0], who),
+            configure_url=configure_url(rows[0], who), diagram=describe_run(rows[0], who) if editable else None,
             challenge=challenge, **next_step.stage_data(request, scenario, who),
             scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else description(rows[0], visitor))),
     })

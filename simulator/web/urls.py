@@ -23,6 +23,7 @@ from simulator.web.my_work.pages import my_work
 from simulator.web.sharing import embed, open_link
 from simulator.web.signing import SignIn
 from simulator.web.workbench import pages as workbench_pages
+from simulator.web.workbench.diagrams import DiagramDocument
 
 admin.autodiscover()
 
@@ -45,6 +46,8 @@ urlpatterns = [
     path("learn/<slug:key>/trace/<int:lane>/", course_pages.trace, name="learn-trace"),
     path("test/", pages.editor, name="editor"),
     path("draw/", workbench_pages.draw, name="draw"),
+    path("draw/<uuid:id>/", workbench_pages.draw, name="diagram"),
+    path("draw/<uuid:id>/document/", DiagramDocument.as_view(), name="diagram-document"),
     path("runs/", my_work, name="runs"),
     path("runs/rows/<uuid:key>/", WorkRow.as_view(), name="work-row"),
     path("runs/<uuid:id>/", pages.run, name="run"),

@@ -69,9 +69,9 @@ def test_positions_names_and_unfinished_components_survive_a_reload_without_a_re
     run = edited(page, lambda: page.keyboard.type("结账 <b>API</b>\n"))
     assert "结账 <b>API</b>" in names(run)
     x, y = middle(part(page, "cache"))
-    with page.expect_response("**/layout/"):
+    with page.expect_response("**/document/"):
         drag(page, (x, y), (x - 40, y - 80))
-    with page.expect_response("**/layout/"):
+    with page.expect_response("**/document/"):
         add(page, "Gateway")
     moved = saved(page)
     assert moved["id"] == run["id"] and "gateway" not in names(moved)

@@ -1,5 +1,7 @@
 """Edits a diagram in the running product, and waits for its run."""
 
+import re
+
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, wait_until_done
@@ -7,7 +9,7 @@ from tests.browser.conftest import run_id, wait_until_done
 
 def saved(page) -> dict:
     """The run on the stage, once it is that of the diagram and has finished."""
-    expect(page.locator(".trail-note", has_text="saved")).to_be_attached()
+    expect(page.locator(".trail-note", has_text=re.compile("^saved$"))).to_be_attached()
     return wait_until_done(page, f"/api/runs/{run_id(page)}/")
 
 

@@ -35,7 +35,7 @@ def addresses(objects: dict[str, list[str]], events: tuple[int, ...] = (0,)) -> 
 
 def _filled(route: str, objects: dict[str, list[str]], events: tuple[int, ...]) -> Iterator[str]:
     first = re.sub("^/(api/|embed/)?", "", route).partition("/")[0]
-    if first in NO_OBJECTS or route.startswith("/runs/rows/"):  # a row of My work can only be changed
+    if first in NO_OBJECTS or route.startswith(("/runs/rows/", "/draw/<")):  # only its owner reaches a row or a diagram
         return
     if not PARAMETER.search(route):
         yield route

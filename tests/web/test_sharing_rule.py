@@ -14,6 +14,7 @@ from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Mem
 from simulator.runs.experiments.creation import create_experiment
 from simulator.runs.hunts.creation import create_hunt
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
+from simulator.runs.my_work.models import Diagram
 from simulator.runs.owners.ownership import owned_models
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.recordings.storage import endpoints_of
@@ -40,7 +41,7 @@ LANES = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"n
 COLLECTIONS = {Run: "runs", Comparison: "comparisons", Experiment: "experiments", Hunt: "hunts", Scenario: "scenarios"}
 """The models that can be based on a recording or a scenario."""
 
-WITHOUT_RECORDINGS = {Recording, Challenge, Assignment, Try, HandIn, CourseClass, Membership, Answer, FinishedStory}
+WITHOUT_RECORDINGS = {Recording, Challenge, Assignment, Try, HandIn, CourseClass, Membership, Answer, FinishedStory, Diagram}
 """The recording itself; a challenge cannot replay one; the others point to challenges, runs or the course. See the tests at the end."""
 
 

@@ -17,10 +17,11 @@ from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Comparison, Experiment, HandIn, Hunt, ProgramSubmission, Recording, Run, Scenario
 from simulator.runs.my_work.listing import in_row, loaded
-from simulator.runs.my_work.models import SAVED, Role
+from simulator.runs.my_work.models import SAVED, Diagram, Role
 from simulator.runs.owners.owned import Owned
 from simulator.runs.owners.retention import last_days
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
+from simulator.runs.revisions import revision_of
 from simulator.runs.runs.creation import cancel
 from simulator.runs.runs.layout import checked_title
 from simulator.runs.shelf import change_scenario
@@ -54,7 +55,7 @@ def standing(key: UUID, who: Who) -> Standing:
 
 
 def rename(key: UUID, title: object, who: Who) -> UUID:
-    """Retitle all results of a row, and its saved scenario. Returns its key from now on.
+    """Retitle all results of a row, its diagrams and its saved scenario. Returns its key from now on.
 
     A later run of a built-in scenario is other work, so the row moves out of its way. The row of a saved scenario or a log stays.
     """
@@ -70,7 +71,12 @@ def rename(key: UUID, title: object, who: Who) -> UUID:
                     rows.model.objects.filter(pk=pk).update(document=document | {"title": title})
     results["comparison"].update(title=title)
     for scenario in mine(who, Scenario.objects.filter(work_item__row=key)):
+        following = list(scenario.diagrams.filter(scenario_revision=revision_of(scenario.document)))
         change_scenario(scenario, who, scenario.document | {"title": title})
+        for diagram in following:
+            diagram.link(scenario)
+    for diagram in mine(who, Diagram.objects.filter(work_item__row=key)):
+        diagram.change({"title": title})
     in_row(key, who).update(row=renamed, stamp="", words=title.casefold())
     return renamed
 

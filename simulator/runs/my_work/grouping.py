@@ -14,16 +14,20 @@ from uuid import NAMESPACE_URL, UUID, uuid4, uuid5
 
 from django.db import DatabaseError, IntegrityError, transaction
 from django.db.models import Q, QuerySet
+from django.utils import timezone
 
 from simulator.engine.system import find_system
 from simulator.runs.access import Who, mine
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario, Try
-from simulator.runs.my_work.models import Category, Role, WorkItem
+from simulator.runs.my_work.models import Category, Diagram, Role, WorkItem
+from simulator.runs.my_work.setups import get_setup
 from simulator.runs.owners.owned import Owned
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.write_turns import write_turn
 
 DIAGRAMS = "architecture"
+RECENT_RUNS = 50
+"""Among so many of the latest runs, a new scenario looks for the one that it was made from."""
 
 Key = tuple[str, object]
 """One of models.SUBJECTS, and a primary key."""
@@ -59,6 +63,7 @@ def subjects(who: Who) -> dict[str, QuerySet]:
         "hunt": Hunt.objects.all(),
         "scenario": Scenario.objects.filter(builtin=False),
         "recording": Recording.objects.all(),
+        "diagram": Diagram.objects.all(),
     }
     return {kind: mine(who, rows).order_by() for kind, rows in found.items()}
 
@@ -90,6 +95,46 @@ def join(made: Owned, source: Owned, who: Who) -> None:
             fields = {**place._asdict(), "role": _role(made), "touched": made.created, "words": _words(made)}
             with write_turn():
                 WorkItem.objects.update_or_create(fields, **{made._meta.model_name: made})
+
+
+def file_diagram(diagram: Diagram, origin: Run | None, who: Who) -> None:
+    """Make the diagram that was just saved the latest item of its row, and put its run there.
+
+    It begins in the row of `origin`, unless that run is a template: a built-in scenario, a cell of a study, or another user's.
+    """
+    place = place_of(diagram) or (origin and _place_beside(origin, diagram, who))
+    if not place or place.is_derived or place.category == Category.SCENARIO:
+        place = _named(Category.DIAGRAM, "diagram", diagram.pk)
+    fields = {**place._asdict(), "role": Role.DIAGRAM, "touched": timezone.now(), "stamp": "", "words": _words(diagram)}
+    WorkItem.objects.update_or_create(fields, diagram=diagram)
+    if diagram.run and _place_beside(diagram.run, diagram, who) and diagram.versions.filter(run=diagram.run, document__isnull=False):
+        item_of(diagram.run).update(row=place.row, category=place.category, is_derived=False)
+
+
+def file_scenario(scenario: Scenario, source: Owned | None, who: Who) -> None:
+    """Give a scenario that was just saved in a browser one row with the work that led to it. source: the subject of that page.
+
+    It joins that work's row. If the row belongs to another scenario, the runs of this setup move to a new one instead.
+    """
+    with suppress(DatabaseError), write_turn():  # `scenario` exists, so its request must succeed
+        group(who)
+        recent = subjects(who)["run"].filter(scenario=None, work_item__is_derived=False).defer("summary").order_by("-created")
+        equal = [run for run in recent[:RECENT_RUNS] if get_setup(run) == get_setup(scenario)]
+        is_own_run = isinstance(source, Run) and who.made(source) and source.document["system"] == scenario.document["system"]
+        origin = source if is_own_run else next(iter(equal), None)
+        place, own = origin and place_of(origin), place_of(scenario)
+        if not place or not own or place.row == own.row:
+            return
+        row = items_of(who).filter(row=place.row)
+        if not place.is_derived and not row.filter(Q(role__in=(Role.SCENARIO, Role.RECORDING)) | Q(run__scenario__isnull=False)).exists():
+            item_of(scenario).update(row=place.row, category=place.category)
+            for diagram in mine(who, Diagram.objects.filter(run=origin)):
+                diagram.link(scenario)
+            return
+        moved = row.filter(run__in=equal, run__diagram_versions=None)
+        while keys := list(moved.values_list("run", flat=True)):
+            WorkItem.objects.filter(run__in=keys).update(row=own.row, category=own.category)
+            moved = row.filter(run__parent__in=keys)
 
 
 def find_base(run: Run, who: Who) -> Scenario | None:
@@ -197,6 +242,8 @@ class _Grouping:
         stored = ("created", "document", "scenario")
         for row in rows["scenario"].only("created", "document").iterator():
             yield self._described(row, row.pk, None)
+        for row in rows["diagram"].iterator():
+            yield self._described(row, None, row.run_id and ("run", row.run_id))
         for row in rows["run"].only(*stored, "branch_at_ns", "parent").iterator():
             hunt = self._hunts.get(row.pk)
             yield self._described(row, row.scenario_id, ("hunt", hunt) if hunt else row.parent_id and ("run", row.parent_id))

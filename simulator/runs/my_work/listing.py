@@ -14,7 +14,8 @@ from django.utils import timezone
 
 from simulator.runs.access import Who
 from simulator.runs.gallery.search import MAX_WORDS
-from simulator.runs.my_work.grouping import item_of, items_of
+from simulator.runs.models import Run
+from simulator.runs.my_work.grouping import DIAGRAMS, item_of, items_of
 from simulator.runs.my_work.models import LEADING, SUBJECTS, Category, Role, WorkItem
 from simulator.runs.owners.owned import Owned
 from simulator.runs.write_turns import write_turn
@@ -46,9 +47,9 @@ class Row:
         """The kind of the item that stands for the row: the user's diagram, else their latest stress test, search or item with a stage."""
         return max(self.latest, key=self._rank)
 
-    def _rank(self, kind: Kind) -> tuple[bool, bool, bool, datetime]:
+    def _rank(self, kind: Kind) -> tuple[bool, bool, bool, bool, datetime]:
         is_diagram = self.category == Category.DIAGRAM and kind.role in (Role.RUN, Role.BRANCH)
-        return not kind.is_derived, is_diagram, kind.role in LEADING, self.latest[kind]
+        return kind.role == Role.DIAGRAM, not kind.is_derived, is_diagram, kind.role in LEADING, self.latest[kind]
 
 
 def rows_of(who: Who, words: str = "") -> list[Row]:
@@ -99,7 +100,12 @@ def in_row(key: UUID, who: Who) -> QuerySet[WorkItem]:
 
 
 def mark_opened(subject: Owned, who: Who) -> None:
-    """Make `subject` the item to which its row returns. A full or busy database must not keep its page from opening."""
+    """Make `subject` the item to which its row returns. A full or busy database must not keep its page from opening.
+
+    The runs of a diagram are its versions, and looking at an earlier one does not make that the latest.
+    """
+    if isinstance(subject, Run) and subject.document["system"] == DIAGRAMS:
+        return
     found = item_of(subject).values_list("row", "touched").first() if who.made(subject) else None
     if found and in_row(found[0], who).filter(touched__gt=found[1]).exists():
         with suppress(DatabaseError), write_turn():

@@ -1,18 +1,20 @@
-"""The index behind My work. An item has no owner of its own: it belongs to its subject, and is deleted with it."""
+"""The diagrams of the workbench, and the index behind My work."""
 
+import uuid
 from datetime import datetime
 from enum import StrEnum
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from simulator.runs.owners.owned import Owned
+from simulator.runs.revisions import revision_of
 
 if TYPE_CHECKING:
     from simulator.runs.my_work.chart import Chart
 
-SUBJECTS = ("run", "comparison", "experiment", "hunt", "scenario", "recording")
+SUBJECTS = ("run", "comparison", "experiment", "hunt", "scenario", "recording", "diagram")
 """The fields of a WorkItem of which exactly one is set."""
 
 
@@ -38,16 +40,68 @@ class Role(StrEnum):
     HUNT = "hunt"
     SCENARIO = "scenario"
     RECORDING = "recording"
+    DIAGRAM = "diagram"
 
 
 ON_STAGE = (Role.RUN, Role.COMPARISON, Role.BRANCH)
 LEADING = (*ON_STAGE, Role.STRESS, Role.FIX)
 """The roles of the items that stand for their row, if it has any."""
-SAVED = (Role.SCENARIO, Role.RECORDING)
+SAVED = (Role.SCENARIO, Role.RECORDING, Role.DIAGRAM)
+
+
+class Diagram(Owned):
+    """A canvas as it is drawn. `document` has the form of a scenario, but may be unfinished or invalid. It is always private.
+
+    `run`: the last one on its stage. `scenario`: the one as which it was saved, which follows it while that has `scenario_revision`.
+    """
+
+    id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
+    document: dict[str, Any] = models.JSONField()
+    run = models.ForeignKey("runs.Run", models.SET_NULL, null=True, related_name="+")
+    scenario = models.ForeignKey("runs.Scenario", models.SET_NULL, null=True, related_name="diagrams")
+    scenario_revision = models.CharField(max_length=16, blank=True, default="")
+
+    class Meta(Owned.Meta):
+        default_permissions = ()
+        verbose_name = _("diagram")
+        verbose_name_plural = _("diagrams")
+
+    def __str__(self) -> str:
+        return str(self.id)
+
+    def link(self, scenario: Owned) -> None:
+        """Make `scenario`, as it is now, the one that follows this diagram."""
+        self.scenario, self.scenario_revision = scenario, revision_of(scenario.document)
+        self.save(update_fields=["scenario", "scenario_revision"])
+
+    def change(self, fields: dict[str, Any]) -> None:
+        """Set fields of the document that do not affect its results, so that its run remains its run."""
+        for version in self.versions.filter(run=self.run_id):
+            if version.document == self.document:
+                self.versions.filter(pk=version.pk).update(document=self.document | fields)
+        self.document |= fields
+        self.save(update_fields=["document"])
+
+
+class DiagramVersion(models.Model):
+    """`document`: the diagram as it was drawn when `run` last simulated it. Null if the run was only on its stage."""
+
+    diagram = models.ForeignKey(Diagram, models.CASCADE, related_name="versions")
+    run = models.ForeignKey("runs.Run", models.CASCADE, related_name="diagram_versions")
+    document = models.JSONField(null=True)
+
+    class Meta:
+        default_permissions = ()
+        constraints = (models.UniqueConstraint(fields=["diagram", "run"], name="one_version_each"),)
+
+    def __str__(self) -> str:
+        return f"{self.diagram_id}/{self.run_id}"
 
 
 class WorkItem(models.Model):
-    """`row` is unique only among one owner's items. `touched`: when the subject was created or last opened.
+    """An item has no owner of its own: it belongs to its subject, and is deleted with it.
+
+    `row` is unique only among one owner's items. `touched`: when the subject was created or last opened; a diagram, when it was saved.
 
     `based_on`: the scenario of which the subject is an edit. `is_derived`: whether the subject only shows a result of an experiment or a
     hunt, such as a cell of a stress test, so that its setup is not the user's.
@@ -69,6 +123,7 @@ class WorkItem(models.Model):
     hunt = models.OneToOneField("runs.Hunt", models.CASCADE, null=True, related_name="work_item")
     scenario = models.OneToOneField("runs.Scenario", models.CASCADE, null=True, related_name="work_item")
     recording = models.OneToOneField("runs.Recording", models.CASCADE, null=True, related_name="work_item")
+    diagram = models.OneToOneField(Diagram, models.CASCADE, null=True, related_name="work_item")
 
     stamp = models.CharField(max_length=40, blank=True, default="")
     severity = models.CharField(max_length=10, blank=True, default="")

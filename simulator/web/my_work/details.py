@@ -1,15 +1,20 @@
 """The inside of an expanded row: its branches as a tree, its questions and experiments, and what its dialogs say."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from simulator.runs import Mistake
 from simulator.runs.access import Who
+from simulator.runs.challenges.secret import hides_bug
 from simulator.runs.my_work import changes
 from simulator.runs.my_work.listing import Row, in_row, loaded, search_words
 from simulator.runs.my_work.models import ON_STAGE, SAVED, Role
+from simulator.runs.my_work.names import distinguish
+from simulator.runs.privacy.redaction import redact
 from simulator.web.my_work.entries import Entries, Entry
 
 SECTION_SIZE = 12
@@ -80,7 +85,8 @@ def details_of(row: Row, part: int, words: str, entries: Entries, who: Who) -> D
         if any(row.counts[role] for role in roles):
             found = list((matching if is_filtered else items).filter(role__in=roles)[first : first + SECTION_SIZE + 1])
             has_older |= len(found) > SECTION_SIZE
-            sections.append(Section(key, title, list(_tree(entries.of(loaded(found[:SECTION_SIZE]))))))
+            listed = entries.of(loaded(found[:SECTION_SIZE]))
+            sections.append(Section(key, title, list(_tree([_rename_apart(entry, listed, who) for entry in listed]))))
     standing = changes.standing(row.key, who)
     shown = [section for section in sections if section.lines]
     saved = sum(row.counts[role] for role in SAVED)
@@ -99,6 +105,7 @@ def details_of(row: Row, part: int, words: str, entries: Entries, who: Who) -> D
 def contents(counts: Mapping[str, int]) -> list[str]:
     """How many items of each role a row has, in words."""
     words = {
+        Role.DIAGRAM: lambda count: ngettext("%(count)s diagram", "%(count)s diagrams", count),
         Role.RUN: lambda count: ngettext("%(count)s run", "%(count)s runs", count),
         Role.COMPARISON: lambda count: ngettext("%(count)s comparison", "%(count)s comparisons", count),
         Role.BRANCH: lambda count: ngettext("%(count)s branch", "%(count)s branches", count),
@@ -113,13 +120,22 @@ def contents(counts: Mapping[str, int]) -> list[str]:
     return [text(counts[role]) % {"count": f"{counts[role]:,}"} for role, text in words.items() if counts.get(role)]
 
 
+def _rename_apart(entry: Entry, listed: Sequence[Entry], who: Who) -> Entry:
+    """`entry` with the settings in its name that tell it from the others of that name, unless they could be a challenge's bug."""
+    namesakes = [other.lanes[0] for other in listed if other.name == entry.name and other.item.role in ON_STAGE]
+    with suppress(Mistake):  # its system is gone
+        if namesakes and (settings := distinguish(entry.lanes[0], namesakes)) and not hides_bug(entry.lanes[0], who):
+            return replace(entry, name=f"{entry.name} · {redact(settings, entry.lanes[0], who)}")
+    return entry
+
+
 def _tree(entries: Sequence[Entry]) -> Iterator[Line]:
     """Each branch below its parent, oldest first. The roots keep their order."""
     by_key = {entry.item.subject.pk: entry for entry in entries if entry.lanes}
     by_key |= {lane.pk: entry for entry in entries for lane in entry.lanes}
     children: dict[int | None, list[Entry]] = {}
     for entry in entries:
-        parent = by_key.get(entry.item.subject.parent_id) if entry.lanes else None
+        parent = by_key.get(entry.item.subject.parent_id) if entry.item.role in ON_STAGE else None
         children.setdefault(parent.item.pk if parent else None, []).append(entry)
 
     def lines(entry: Entry, rails: tuple[bool, ...]) -> Iterator[Line]:

@@ -30,9 +30,10 @@ from simulator.runs.hunts.creation import hunt_json
 from simulator.runs.jobs.web_jobs import ClientGone
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario, State
 from simulator.runs.my_work.chart import Chart, ChartedExperiment, experiment_chart, repeats_chart
+from simulator.runs.my_work.diagrams import find_run
 from simulator.runs.my_work.grouping import items_of
 from simulator.runs.my_work.listing import loaded
-from simulator.runs.my_work.models import WorkItem
+from simulator.runs.my_work.models import Diagram, WorkItem
 from simulator.runs.my_work.names import name_of
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.write_turns import write_turn
@@ -132,6 +133,8 @@ class Entries:
         lanes = [subject] if isinstance(subject, Run) else []
         if isinstance(subject, Comparison) and not (lanes := list(subject.runs.defer("summary").order_by("lane"))):
             raise ObjectDoesNotExist
+        if isinstance(subject, Diagram) and (run := find_run(subject, self.who)):
+            lanes = [run]
         key = subject.key if isinstance(subject, Scenario | Recording) else subject.pk
         title, name = self._texts(item, lanes)
         computed = [subject] if isinstance(subject, Experiment | Hunt) else lanes
@@ -144,8 +147,8 @@ class Entries:
             verdict, severity = _("Reading the results…"), "pending"
         self.is_pending |= severity == "pending"
         cancel = [f"{reverse('api')}{part._meta.model_name}s/{part.pk}/cancel/" for part in unfinished]
-        url, api = reverse(PAGES.get(kind, kind), args=[key]), f"{reverse('api')}{kind}s/{key}/"
-        return Entry(item, title, name, url, api, verdict, severity, cancel, lanes)
+        api = reverse("diagram-document", args=[key]) if isinstance(subject, Diagram) else f"{reverse('api')}{kind}s/{key}/"
+        return Entry(item, title, name, reverse(PAGES.get(kind, kind), args=[key]), api, verdict, severity, cancel, lanes)
 
     def _texts(self, item: WorkItem, lanes: Sequence[Run]) -> tuple[str, str]:
         subject = item.subject
@@ -183,6 +186,8 @@ class Entries:
             return _("Requests in the log: {count}").format(count=number_format(subject.rows, force_grouping=True)), "", None
         if isinstance(subject, Scenario):
             return _("Open it to configure and run it."), "", None
+        if isinstance(subject, Diagram) and not lanes:
+            return _("No result yet. Open it to continue drawing."), "", None
         if isinstance(subject, Experiment) and not (subject.has_configurations or subject.plan["kind"] in SHOW_BY_KIND):
             return redact(told(subject.error), subject, who) or str(subject.get_state_display()), "", None
         report, chart = (shown.Visitor(who).stored_report(lanes), None) if lanes else _results(subject, who)

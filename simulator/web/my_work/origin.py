@@ -6,11 +6,11 @@ from uuid import UUID
 
 from django.core.validators import slug_re
 from django.http import HttpRequest
-from django.urls import Resolver404, resolve
+from django.urls import Resolver404, resolve, reverse
 
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Experiment, Hunt, Run, Scenario
-from simulator.runs.my_work.grouping import join
+from simulator.runs.my_work.grouping import file_scenario, join
 from simulator.runs.owners.owned import Owned
 
 MODELS = {"run": Run, "compare": Comparison, "experiment": Experiment, "hunt": Hunt}
@@ -25,6 +25,10 @@ def referring(request: HttpRequest) -> Owned | None:
 def file_created(request: HttpRequest, created: object, who: Who) -> None:
     """Put what a REST request has `created` into the row of My work that the user is working in."""
     if not isinstance(created, Mapping) or created.get("parent"):
+        return
+    is_saved_from_page = request.path == f"{reverse('api')}scenarios/" and "Referer" in request.headers
+    if is_saved_from_page and (scenario := _scenario(str(created["url"]))):
+        file_scenario(scenario, referring(request), who)
         return
     source = _addressed(request) or referring(request) or _scenario(request.headers.get("Referer", ""))
     if source and (made := _subject(str(created.get("url", "")))):

@@ -17,7 +17,7 @@ from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Comparison, Recording, Run
 from simulator.runs.my_work import listing
 from simulator.runs.my_work.grouping import group
-from simulator.runs.my_work.models import Category
+from simulator.runs.my_work.models import Category, Role
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
 from simulator.runs.owners.quota import most_bytes, stored_bytes
@@ -140,12 +140,12 @@ def _filters(rows: list[listing.Row], only: str | None) -> list[dict[str, object
 
 def _card(lead: Entry, who: Who) -> dict[str, object]:
     """What the thumbnail is drawn from."""
-    subject = lead.lanes[0] if lead.lanes else lead.item.subject
+    subject = lead.lanes[0] if lead.lanes and lead.item.role != Role.DIAGRAM else lead.item.subject
     document = subject.document
     card = {
         "key": str(lead.item.row),
         "nodes": (nodes_of(document) or [])[:SKETCHED_NODES],
         "actions": [*document["actions"], *getattr(subject, "journal", ())],
-        **{name: document[name] for name in ("system", "config", "duration_s")},
+        **{name: document.get(name) for name in ("system", "config", "duration_s")},
     }
     return redact(card, subject, who)

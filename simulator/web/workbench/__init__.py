@@ -1,1 +1,1 @@
-"""The architecture workbench: its empty page, and saving the layout of a run."""
+"""The architecture workbench: its pages without a run, and saving its diagram."""

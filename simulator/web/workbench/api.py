@@ -9,6 +9,7 @@ from rest_framework.response import Response
 from rest_framework.throttling import BaseThrottle
 
 from simulator.routes import workbench
+from simulator.runs.my_work.diagrams import follow_layout
 from simulator.runs.runs.ahead import segment_ahead
 from simulator.runs.runs.layout import set_layout
 from simulator.web import lookup, shown
@@ -32,7 +33,9 @@ class Layout(Api):
         """Save the fields that are given."""
         run = lookup.run(id, self.who)
         wanted = read_request(workbench.LayoutChange, request)
-        set_layout(run, wanted.model_dump(exclude_unset=True, exclude={"replaces"}), self.who, wanted.replaces)
+        changes = wanted.model_dump(exclude_unset=True, exclude={"replaces"})
+        set_layout(run, changes, self.who, wanted.replaces)
+        follow_layout(run, {name: run.document[name] for name in changes})
         return Response(shown.run(run, self.who))
 
 

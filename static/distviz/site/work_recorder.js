@@ -66,7 +66,10 @@ export class Recorder {
     const known = loadEntry(entry.link);
     if (!known && wasPassed) return;
     const { row, label, category, is_derived } = known ?? this.#placed(entry, parent, before);
-    const touched = Date.now();
+    // Opening an earlier version of a diagram must not make it the latest. The tab that made it
+    // keeps it once this time has changed at all.
+    const isOpened = known?.category === "diagram" && before === null;
+    const touched = isOpened ? known.touched + 1 : Date.now();
     // viewing it in the other language does not rename it
     const wording = known?.name && { title: known.title, name: known.name };
     saveEntry({

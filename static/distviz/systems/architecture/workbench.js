@@ -12,10 +12,14 @@ import { Workbench } from "./workbench/workbench.js";
 export { Picture, fieldLabels, headline } from "./architecture.js";
 
 export function adapt(kernel) {
+  let diagram = null;
   return {
     ...adaptStage(kernel),
-    prepare: withBlankRun,
-    attach: (desk, acting) => (desk.workbench = new Workbench(desk, acting)),
+    prepare: (data) => {
+      ({ diagram } = data);
+      return withBlankRun(data);
+    },
+    attach: (desk, acting) => (desk.workbench = new Workbench(desk, acting, diagram)),
     panels: {
       Trail: Title,
       VerdictStrip: StatusStrip,

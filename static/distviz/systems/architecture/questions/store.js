@@ -37,8 +37,8 @@ export function questionsFor(scenario, component) {
 }
 
 /** What an answer depends on. Moving a card does not outdate it. */
-export function subjectOf({ config, actions, objective, seed, duration_s }) {
-  return JSON.stringify([config, actions, objective, seed, duration_s]);
+export function subjectOf({ config, actions, objective, seed, duration_s, warm_up_s }) {
+  return JSON.stringify([config, actions, objective, seed, duration_s, warm_up_s]);
 }
 
 let turn = Promise.resolve();

@@ -98,6 +98,14 @@ export function runnableDocument(document, diagram) {
   };
 }
 
+/** Whether a component or a fault of `document` is missing from `running`, which may be null. */
+export function isUnfinished(document, running) {
+  return (
+    running?.config.parts.length !== document.config.parts.length ||
+    running.actions.length !== document.actions.length
+  );
+}
+
 /** The positions of the diagram's present components. */
 export function positionsOf({ parts, positions }) {
   return Object.fromEntries(
@@ -151,30 +159,36 @@ export function differOnlyInNames(...runs) {
   );
 }
 
-/** The fields of a run that are saved without running it again. */
-export function layoutOf({ title, positions }) {
+/** The fields of a run that change without running it again. */
+function layoutOf({ title, positions }) {
   return { title, positions: positions ?? {} };
 }
 
+/** A document that was drawn with `run`, with the layout that the run has now. */
+export function withLayoutOf(run, document) {
+  return { ...document, title: run.title, positions: { ...document.positions, ...run.positions } };
+}
+
 /**
- * Keeps a draft in this browser, so that components that cannot run yet survive a reload.
- * `run`: the one on the stage.
+ * Keeps a draft in this tab, so that without a server the components that cannot run yet survive a
+ * reload. `run`: the one on the stage.
  */
 export function keepDraft(run, document) {
   const draft = { id: run.id, layout: layoutOf(run), document };
   withStorage((storage) => storage.setItem(DRAFT_KEY, JSON.stringify(draft)));
 }
 
-/**
- * The draft that belongs to `run`, or null.
- * It takes over a layout that was saved elsewhere meanwhile, which it would otherwise revert.
- */
-export function keptDraft(run) {
+/** Keeps a draft for the next empty workbench that this tab opens. */
+export function keepForBlank(document) {
+  keepDraft({ id: null, title: t("My system") }, document);
+}
+
+/** Removes and returns the draft that belongs to `run`, or null. */
+export function takeDraft(run) {
   const kept = withStorage((storage) => JSON.parse(storage.getItem(DRAFT_KEY)));
   if (kept?.id !== run.id) return null;
-  if (same(kept.layout, layoutOf(run))) return kept.document;
-  const positions = { ...kept.document.positions, ...run.positions };
-  return { ...kept.document, title: run.title, positions };
+  withStorage((storage) => storage.removeItem(DRAFT_KEY));
+  return same(kept.layout, layoutOf(run)) ? kept.document : withLayoutOf(run, kept.document);
 }
 
 function withStorage(use) {

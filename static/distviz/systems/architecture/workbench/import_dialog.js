@@ -6,6 +6,8 @@ import { Refusal, ask, backend, upload } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { readJson } from "../../../controls/file_transfer.js";
 import { NO_FACTS, TraceFields, isAtTraceField } from "../../../recordings/trace_fields.js";
+import { whole } from "../../../setup/scenario_document.js";
+import { isUnfinished, keepForBlank, runnableDocument } from "./documents.js";
 
 export function ImportDialog({ workbench, file }) {
   const dialog = useRef(null);
@@ -74,7 +76,11 @@ async function begin(file, system, signal) {
   if (document?.format === "distviz-scenario/1") {
     if (document.system !== system.key)
       throw new Refusal(t("This file is not a scenario for {system}.", { system: system.title }));
-    return open({ document }, signal);
+    const unfinished = readUnfinished(document, system);
+    if (!unfinished) return open({ document }, signal);
+    keepForBlank(unfinished);
+    location.assign(backend.local ? "draw.html" : "/draw/");
+    return { busy: true };
   }
   if (backend.local)
     throw new Refusal(
@@ -89,6 +95,23 @@ async function begin(file, system, signal) {
     },
   );
   return preview?.format === "traces" ? { asking: true } : importAndOpen(file, {}, signal);
+}
+
+/**
+ * A document with its defaults if it was drawn on a canvas and is unfinished, or else null.
+ * As a scenario it would mean something else: clients without an arrow would call the first server.
+ */
+function readUnfinished(given, system) {
+  try {
+    const document = whole(given, system);
+    const { config, actions, positions = {} } = document;
+    const running = runnableDocument(document, { ...config, actions, positions });
+    const isDrawn = config.parts.length > 0 && config.parts.every(({ name }) => positions[name]);
+    return isDrawn && isUnfinished(document, running) ? document : null;
+  } catch (error) {
+    if (error instanceof TypeError) return null; // the server says what is malformed
+    throw error;
+  }
 }
 
 async function importAndOpen(file, fields, signal) {

@@ -1,6 +1,7 @@
 // The lane of the workbench: the editing surface with the live picture, and what appears above it.
 
 import { html, signal, useLayoutEffect, useMemo, useRef, useState } from "../../../lib/html.js";
+import { setOutdated } from "../../../lib/outdated.js";
 import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { unattended } from "../../../lib/unattended.js";
@@ -33,6 +34,11 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
     [pictures[index], wrap.current] = [entry, root.current.querySelector(".diagram-canvas")];
     return () => (pictures[index] = undefined);
   }, []);
+  const isOutdated = workbench.stale.value && !desk.blank;
+  useLayoutEffect(() => {
+    for (const view of document.querySelectorAll(".view:not(.view-topology)"))
+      setOutdated(view, isOutdated);
+  }, [isOutdated]);
   const partitioning = useHands({ desk, acting, index, pictures, wrap, setTip: () => {}, stroke });
   const live = {
     entry,
@@ -62,7 +68,7 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
     run.state === "budget" &&
     t("Reduce the load or the duration, or use an installed distviz.");
   return html`<article
-    class="lane workbench ${fileOver ? "file-over" : ""}"
+    class="lane workbench ${fileOver ? "file-over" : ""} ${isOutdated ? "outdated" : ""}"
     ref=${root}
     aria-label=${run.title}
     onDrop=${drop}
@@ -77,6 +83,13 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
       html`<p class="note warning lane-error" role="status">
         ${run.error || unattended()}
         ${advice && ` ${advice}`}
+      </p>`
+    }
+    ${
+      workbench.saved?.isEarlier &&
+      html`<p class="note lane-error" role="status">
+        ${t("This is an earlier version of your diagram.")}${" "}
+        <a href=${workbench.saved.url}>${t("Open the latest version")}</a>
       </p>`
     }
     <${Surface} editor=${editor} live=${live} note=${html`<${Change} workbench=${workbench} />`}>

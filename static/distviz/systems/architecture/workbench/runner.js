@@ -1,13 +1,13 @@
 // Reruns the diagram after an edit, and puts the new run on the stage once it covers the cursor.
-// Moves and renames are saved without a rerun.
+// Moving a card or changing the title needs no rerun.
 
 import { batch, signal } from "../../../lib/html.js";
-import { ask, backend, saveOver } from "../../../lib/rest.js";
+import { ask, backend } from "../../../lib/rest.js";
 import { same } from "../../../lib/schema.js";
 import { addressOf } from "../../../stage/branching.js";
 import { isGoing } from "../../../stage/run_progress.js";
 import { lanesOf } from "../../../stage/stage_state.js";
-import { layoutOf, setupOf } from "./documents.js";
+import { setupOf } from "./documents.js";
 
 /** The worker reaches earlier segments as soon as they could be computed ahead of it. */
 const FIRST_AHEAD = 15;
@@ -18,15 +18,13 @@ const FIRST_AHEAD = 15;
 const CURSOR_WAIT_MS = 2000;
 
 export class Runner {
-  /** Whether a run or a save is on its way. */
+  /** Whether a run is on its way. */
   busy = signal(false);
   /**
    * The ids of the runs that an edit made and that nobody can have a link to.
    * The next edit deletes them, so that they do not pile up.
    */
   #transient = new Set();
-  /** By run id, the layout that this page began with or saved. News may bring another tab's. */
-  #layouts = new Map();
   #wanted = null;
   #coming = null;
   #sending = false;
@@ -69,35 +67,20 @@ export class Runner {
     try {
       if (!isSameSetup) this.#await(await ask("POST", "/api/runs/", { document }), document);
       else if (backend.local) await this.#relink(document);
-      else if (this.#coming)
-        this.#coming.lane.run = await this.#saveLayout(this.#coming.lane.run, document);
-      else this.desk.news(await this.#saveLayout(this.#run, document));
+      else this.#showLayout(document);
     } catch (error) {
       if (error.field === undefined) throw error;
       if (document === this.#wanted) this.events.refused(error, document);
     }
   }
 
-  /**
-   * The run with the title and positions of `document`.
-   * Those of somebody else's run are saved with the first edit.
-   */
-  async #saveLayout(run, document) {
-    const seen = this.#layouts.get(run.id) ?? layoutOf(run);
-    this.#layouts.set(run.id, seen);
-    const changes = layoutChanges(seen, document);
-    if (!changes) return run;
-    if (run.mine) {
-      const replaces = Object.fromEntries(Object.keys(changes).map((name) => [name, seen[name]]));
-      await saveOver({ replaces }, changes, (body) =>
-        ask("PATCH", `/api/runs/${run.id}/layout/`, body),
-      );
-    }
-    this.#layouts.set(run.id, { ...seen, ...changes });
-    return {
-      ...([this.#coming?.lane.run, this.#run].find((known) => known?.id === run.id) ?? run),
-      ...changes,
-    };
+  /** The server gives the run its title and positions when the diagram is saved. */
+  #showLayout(document) {
+    const run = this.#coming?.lane.run ?? this.#run;
+    const changes = layoutChanges(run, document);
+    if (!changes) return;
+    if (this.#coming) this.#coming.lane.run = { ...run, ...changes };
+    else this.desk.news({ ...run, ...changes });
   }
 
   /**

@@ -1,7 +1,8 @@
-// The status line of the workbench: an error in the diagram, else the next drawing step if nothing
-// runs, else the state of the run.
+// The status line of the workbench: a failed save or an error in the diagram, else the next drawing
+// step if nothing runs, else the state of the run.
 
 import { html } from "../../../lib/html.js";
+import { markOutdated } from "../../../lib/outdated.js";
 import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { download } from "../../../controls/file_transfer.js";
@@ -15,6 +16,7 @@ import { OVER_BUDGET } from "./workbench.js";
 export function StatusStrip({ desk, acting }) {
   const { workbench } = desk;
   const { editor } = workbench;
+  if (workbench.saved?.error.value) return html`<${SaveError} workbench=${workbench} />`;
   const [error] = diagramErrors(editor);
   if (error) return html`<${DiagramError} workbench=${workbench} error=${error} />`;
   if (desk.blank || !workbench.wanted.value) {
@@ -40,7 +42,9 @@ export function StatusStrip({ desk, acting }) {
           run: () => askAbout(workbench, "size", component),
         }
       : null;
-  return html`<${VerdictStrip} desk=${desk} acting=${acting} first=${first} />`;
+  return html`<div ...${markOutdated(workbench.stale.value)}>
+    <${VerdictStrip} desk=${desk} acting=${acting} first=${first} />
+  </div>`;
 }
 
 /**
@@ -57,6 +61,20 @@ function overloaded({ bottleneck, goodput, components }) {
     (!bottleneck.awaited && ["rejected", "throttled"].includes(main?.reason) && main.component) ||
     bottleneck.component
   );
+}
+
+function SaveError({ workbench }) {
+  const { message, field } = workbench.saved.error.value;
+  return html`<div class="verdict-strip failed" role="alert">
+    <p>${t("Not saved.")} <span>${message}</span></p>
+    <button type="button" class="button small" onClick=${() => workbench.retry()}>
+      ${t("Try again")}
+    </button>
+    ${
+      field === "revision" &&
+      html`<a class="button small" href=${workbench.saved.url}>${t("Open the latest version")}</a>`
+    }
+  </div>`;
 }
 
 function DiagramError({ workbench, error }) {
@@ -85,7 +103,7 @@ function DiagramError({ workbench, error }) {
       html`<button
         type="button"
         class="button small"
-        onClick=${() => download("diagram.json", workbench.wanted.peek())}
+        onClick=${() => download("diagram.json", workbench.form.document.peek())}
       >
         ${t("Download JSON")}
       </button>`

@@ -3,6 +3,7 @@
 
 import { html, useState } from "../../../lib/html.js";
 import { icon } from "../../../lib/icons.js";
+import { markOutdated } from "../../../lib/outdated.js";
 import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { download } from "../../../controls/file_transfer.js";
@@ -81,7 +82,7 @@ export function SystemPanel({ workbench }) {
 const inner = (path) => path.slice("run.".length);
 
 function Overview({ desk }) {
-  return html`<div class="workbench-overview">
+  return html`<div class="workbench-overview" ...${markOutdated(desk.workbench.stale.value)}>
     <${desk.kernel.Body} desk=${desk} selection=${null} t_ns=${desk.readout.value} />
   </div>`;
 }
@@ -141,14 +142,14 @@ function Faults({ workbench: { desk, editor, unusedActions } }) {
 
 function Files({ workbench }) {
   const [saving, setSaving] = useState(false);
-  const document = workbench.wanted.value;
+  const [drawn, document] = [workbench.form.document.value, workbench.wanted.value];
   return html`<section class="workbench-files">
     <${FileButton} workbench=${workbench} look="small" />
     <button
       type="button"
       class="button small"
-      disabled=${!document}
-      onClick=${() => download("diagram.json", document)}
+      disabled=${!drawn.config.parts.length || workbench.form.problems().length > 0}
+      onClick=${() => download("diagram.json", drawn)}
     >
       ${t("Download JSON")}
     </button>

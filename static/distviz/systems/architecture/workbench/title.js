@@ -2,12 +2,12 @@
 
 import { html, useLayoutEffect, useRef, useState } from "../../../lib/html.js";
 import { icon } from "../editor/icons.js";
-import { backend } from "../../../lib/rest.js";
 import { t } from "../../../lib/text.js";
 import { Trail } from "../../../stage/breadcrumbs.js";
+import { isUnfinished } from "./documents.js";
 
 export function Title({ desk, acting }) {
-  const { editor, form, runner, stale, edited } = desk.workbench;
+  const { editor, form } = desk.workbench;
   const [typing, setTyping] = useState(false);
   const title = form.get("title");
   const end = (text) => {
@@ -15,14 +15,7 @@ export function Title({ desk, acting }) {
     if (text.trim() && text.trim() !== title) editor.documentForm.set("title", text.trim());
   };
   if (typing) return html`<div class="trail"><${TitleInput} title=${title} end=${end} /></div>`;
-  const state = runner.busy.value
-    ? t("running…")
-    : edited && !stale.value && form.refused.value.size === 0
-      ? backend.local
-        ? t("saved in the link")
-        : t("saved")
-      : "";
-  return html`<${Trail} desk=${desk} acting=${acting} title=${title} note=${state}>
+  return html`<${Trail} desk=${desk} acting=${acting} title=${title} note=${describeSaving(desk.workbench)}>
     <button
       type="button"
       class="button quiet icon small"
@@ -33,6 +26,18 @@ export function Title({ desk, acting }) {
       ${icon("pencil")}
     </button>
   </${Trail}>`;
+}
+
+/** Without a server, the link holds only the part of the diagram that runs. */
+function describeSaving({ editor, form, runner, saved, stale, wanted, edited }) {
+  const state = saved?.state.value;
+  if (saved?.error.value) return t("not saved");
+  if (runner.busy.value) return t("running…");
+  if (saved) return { saved: t("saved"), unsaved: t("saving…"), viewed: "" }[state];
+  const document = form.document.value;
+  if (!document.config.parts.length) return "";
+  if (stale.value || isUnfinished(document, wanted.value)) return t("only in this tab");
+  return edited || editor.history.past.length ? t("saved in the link") : "";
 }
 
 function TitleInput({ title, end }) {

@@ -1,9 +1,9 @@
-// Connects the diagram editor to the stage: the draft follows the run on the stage, and an edit of
-// the draft starts a new run.
+// Connects the diagram editor to the stage. The draft is the page's one document: an edit saves it
+// and starts a new run, and it follows the run on the stage.
 
 import { withFieldNames } from "../../../controls/field_names.js";
 import { moment } from "../../../lib/format.js";
-import { computed, effect, signal } from "../../../lib/html.js";
+import { batch, computed, effect, signal } from "../../../lib/html.js";
 import { backend } from "../../../lib/rest.js";
 import { complete, problems, same } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
@@ -22,11 +22,13 @@ import {
   documentOf,
   hasTargets,
   keepDraft,
-  keptDraft,
   runnableDocument,
   setupOf,
+  takeDraft,
+  withLayoutOf,
 } from "./documents.js";
 import { Runner } from "./runner.js";
+import { SavedDiagram } from "./saved_diagram.js";
 
 /**
  * How long an edit of a field waits for the next keystroke, or for the next of a series of clicks.
@@ -52,7 +54,8 @@ export class Workbench {
   #timer = null;
   #editedAt = -Infinity;
 
-  constructor(desk, acting) {
+  /** `diagram`: what a server has saved of it; see saved_diagram.js. */
+  constructor(desk, acting, diagram) {
     Object.assign(this, { desk, acting });
     const [{ run }] = desk.lanes.peek();
     this.context = {
@@ -65,9 +68,10 @@ export class Workbench {
     this.shown = run;
     /** The document of the run on the stage. */
     this.running = signal(this.#documentOf(run));
+    const draft = takeDraft(run);
     this.form = new FormState({
       root: desk.system.schema,
-      document: keptDraft(run) ?? this.running.peek(),
+      document: draft ?? this.#restore(run, diagram),
       base: this.running.peek(),
       check: lastResultOf((document) => this.#problems(document)),
     });
@@ -90,6 +94,14 @@ export class Workbench {
           ),
         ),
     );
+    const shown = computed(() => ({
+      document: this.form.document.value,
+      run: desk.lanes.value[0].run.id,
+      is_simulated: !this.stale.value,
+    }));
+    /** null without a server. */
+    this.saved = diagram ? new SavedDiagram(diagram, shown, run.id) : null;
+    if (!draft) this.saved?.open();
     this.runner = new Runner(desk, acting, {
       running: () => this.running.peek(),
       entering: (next, document) => this.#entering(next, document),
@@ -122,6 +134,13 @@ export class Workbench {
     return this.context.edited;
   }
 
+  /** The document of `run` as it was drawn. */
+  #restore(run, diagram) {
+    if (!diagram?.document) return this.running.peek();
+    const document = whole(diagram.document, this.desk.system);
+    return diagram.version === "latest" ? document : withLayoutOf(run, document);
+  }
+
   #documentOf(run) {
     const document = whole(documentOf(run, this.context.trial.document), this.desk.system);
     return {
@@ -150,15 +169,16 @@ export class Workbench {
     document.addEventListener("keydown", onCanvas(pressKey)); // before the stage's own keys
     for (const type of ["copy", "cut", "paste"])
       document.addEventListener(type, onCanvas(transfer));
-    effect(() => this.#schedule(this.wanted.value));
-    effect(() => keepDraft(desk.lanes.value[0].run, form.document.value));
+    form.document.subscribe(() => this.#schedule());
+    if (!this.saved) effect(() => keepDraft(desk.lanes.value[0].run, form.document.value));
+    desk.connection.subscribe(({ state }) => state === "live" && this.#isOffline && this.retry());
     desk.lanes.subscribe(([{ run }]) => run.id !== this.shown.id && this.#arrived(run));
     desk.selection.subscribe((selection) => selection && editor.choose(null));
     editor.selection.subscribe((selection) => selection && desk.select(null));
     desk.dialog.subscribe((dialog) => dialog === "share" && this.runner.keep());
   }
 
-  #schedule(wanted) {
+  #schedule() {
     clearTimeout(this.#timer);
     // any edit may fix that
     if (this.form.refused.peek().has(OVER_BUDGET)) this.form.refused.value = new Map();
@@ -168,9 +188,22 @@ export class Workbench {
       startTime - this.#editedAt < 2 * TYPING_MS;
     this.#editedAt = startTime;
     this.#timer = setTimeout(
-      () => this.runner.follow(wanted),
+      () => this.#follow(),
       this.editor.history.field && mayContinue ? TYPING_MS : 0,
     );
+  }
+
+  /** An edit that could not be saved does not run either, so two tabs never drift apart unnoticed. */
+  async #follow() {
+    const { saved } = this;
+    if (saved && !(await saved.save())) return;
+    if (saved?.exists && this.desk.blank) history.replaceState({}, "", saved.url);
+    this.runner.follow(this.wanted.peek());
+  }
+
+  /** Whether the last edit was not saved or run because the server could not be reached. */
+  get #isOffline() {
+    return this.saved?.error.peek()?.status === 0 || this.form.refused.peek().has("config");
   }
 
   /**
@@ -203,6 +236,7 @@ export class Workbench {
     )
       this.baseline.value = null;
     else if (isDone) this.baseline.value = before;
+    queueMicrotask(() => this.saved?.save()); // once the run is on the stage
     if (before.id) return;
     desk.setSpeed(1);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) desk.play();
@@ -238,8 +272,9 @@ export class Workbench {
    * browser went back.
    */
   #arrived(run) {
-    const { editor, form, shown, context } = this;
+    const { editor, form, shown, context, saved } = this;
     const unused = this.stale.peek() ? [] : this.unusedActions;
+    const wasViewed = saved?.state.peek() === "viewed";
     this.runner.keep(shown.id);
     this.#use(run, this.#contexts.get(run.id) ?? this.context);
     this.baseline.value = null;
@@ -257,8 +292,16 @@ export class Workbench {
             objective,
             positions: { ...form.document.peek().positions, ...positions },
           };
-    editor.history.change(values, editor.selection.peek());
-    if (backend.local) this.#schedule(this.wanted.peek()); // its link may have an earlier layout
+    const latest = saved?.stored.peek();
+    batch(() => {
+      editor.history.change(
+        latest?.run === run.id ? latest.document : values,
+        editor.selection.peek(),
+      );
+      // Going back to an earlier version is no edit, and neither is a fault in a template.
+      if (context !== this.context || wasViewed) saved?.view();
+    });
+    this.#schedule(); // the same document may have another run or layout now
   }
 
   /**
@@ -304,7 +347,7 @@ export class Workbench {
   /** Tries again after a refusal that was not about the diagram, such as a lost connection. */
   retry() {
     this.form.refused.value = new Map();
-    this.runner.follow(this.wanted.peek());
+    this.#follow();
   }
 
   /**
