@@ -200,7 +200,8 @@ def test_several_files_get_their_errors_notes_and_remedies_at_their_own_lines():
         ask(session, "edit", **broken)
     error = describe_error(caught.value, broken)
     assert (error["file"], error["line"]) == ("shop.yaml", 6)
-    (note,) = ask(session, "edit", files=files)[-1]["notes"]
+    (pending,) = ask(session, "edit", files=files)[-1]["notes"]
+    note = ask(session, "note", pool=pending["pool"], test=pending["test"])[-1]["note"]
     assert note["file"] == "shop.yaml" and list(note["remedy"]["files"]) == ["shop.yaml"]
     assert find_cell(describe_comparison(run_comparison(session.baseline, files | note["remedy"]["files"])), "deploy").state == "pass"
 
