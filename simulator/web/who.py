@@ -10,6 +10,8 @@ from simulator.runs.owners.owner_keys import LOCAL, of_session
 from simulator.web import single_user
 from simulator.web.sessions import VISITOR
 
+EMBED_SOCKET = "/ws/embed/"
+
 
 def who_of(request) -> Who:
     """The asker of an HTTP request (Django's or DRF's)."""
@@ -17,7 +19,9 @@ def who_of(request) -> Who:
 
 
 def who_of_socket(scope) -> Who:
-    """The asker behind a websocket."""
+    """The asker behind a websocket. An embed shows the same to everybody, although its owner's browser sends the session."""
+    if scope["path"] == EMBED_SOCKET:
+        return Who()
     headers = {name.decode("latin1").lower(): value.decode("latin1") for name, value in scope["headers"]}
     return made(scope["user"], scope["session"], single_user.is_local((scope.get("client") or [""])[0], headers))
 

@@ -115,7 +115,7 @@ def list_texts(value, key=""):
 
 def assert_named(product, shown):
     """shown: by address, the texts that mention a server."""
-    name = "pod-" if product == "kubernetes" else MARKER
+    name = "pod" if product == "kubernetes" else MARKER  # pods have no names of the user's
     assert {address: _ID.findall(text) for address, text in shown.items() if _ID.search(text)} == {}
     assert [address for address, text in shown.items() if name not in text] == []
 

@@ -20,6 +20,7 @@ from simulator.web.page import start_ns
 from simulator.web.page_limits import limits_itself
 from simulator.web.sharing import display
 from simulator.web.throttling import RateLimited, sender
+from simulator.web.who import EMBED_SOCKET
 
 METHODS = ("GET", "HEAD")
 
@@ -62,5 +63,5 @@ def compare(request: HttpRequest, id: UUID) -> HttpResponse:
 def _stage(request: HttpRequest, item: Run | Comparison, address: str) -> HttpResponse:
     lanes = display.lanes_of(item)
     data = display.data(item, lanes)
-    data |= {"socket": "/ws/", "t_ns": start_ns(request.GET.get("t"), lanes[0].duration_ns), "original": address}
+    data |= {"socket": EMBED_SOCKET, "t_ns": start_ns(request.GET.get("t"), lanes[0].duration_ns), "original": address}
     return HttpResponse(render_to_string("embed.html", {"title": display.title_of(item), "page_data": data}))

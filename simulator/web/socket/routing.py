@@ -10,6 +10,7 @@ from django.utils.http import is_same_domain
 
 from simulator.web.socket.consumer import socket
 from simulator.web.socket.editor import editor_socket
+from simulator.web.who import EMBED_SOCKET
 
 
 class SameOrigin:
@@ -56,4 +57,5 @@ def _covers(trusted, origin) -> bool:
     return trusted.scheme == origin.scheme and is_same_domain(origin.netloc, trusted.netloc.removeprefix("*"))
 
 
-websocket = SameOrigin({"/ws/": AuthMiddlewareStack(socket), "/ws/editor/": AuthMiddlewareStack(editor_socket)})
+websocket = SameOrigin({"/ws/": AuthMiddlewareStack(socket), EMBED_SOCKET: AuthMiddlewareStack(socket),
+                        "/ws/editor/": AuthMiddlewareStack(editor_socket)})
