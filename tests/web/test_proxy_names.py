@@ -104,12 +104,12 @@ def assert_only_documents_store_names():
         assert [field for row in rows for field, value in row.items() if field != "document" and _HOST.search(str(value))] == [], model
 
 
-def list_texts(value, key=""):
+def list_texts(value):
     """The strings in JSON that are for people."""
     if isinstance(value, dict):
-        return [text for name, inner in value.items() if name not in FOR_PROGRAMS for text in list_texts(inner, name)]
+        return [text for name, inner in value.items() if name not in FOR_PROGRAMS for text in list_texts(inner)]
     if isinstance(value, list):
-        return [text for item in value for text in list_texts(item, key)]
+        return [text for item in value for text in list_texts(item)]
     return [value] if isinstance(value, str) else []
 
 
