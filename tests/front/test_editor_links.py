@@ -28,7 +28,8 @@ VALUES = {
 }
 PLAIN_SECRET = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, **VALUES}
 LAST_APPLIED = {"kubectl.kubernetes.io/last-applied-configuration": json.dumps(PLAIN_SECRET) + "\n"}
-SECRET = PLAIN_SECRET | {"metadata": {"name": "db", "annotations": LAST_APPLIED}}
+MANAGED = [{"fieldsV1": {"f:data": {".": {}, "f:password": {}}, "f:type": {}}, "manager": "kubectl"}]
+SECRET = PLAIN_SECRET | {"metadata": {"name": "db", "annotations": LAST_APPLIED, "managedFields": MANAGED}}
 CONFIG_MAP = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}, "data": {"mode": "visible"}}
 ALL = [OBJECTS[0], SECRET, CONFIG_MAP, *OBJECTS[1:]]
 LIST = {"apiVersion": "v1", "kind": "List", "items": ALL}

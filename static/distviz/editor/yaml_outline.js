@@ -11,7 +11,8 @@ const BOUNDARY = /(?:---|\.\.\.)(?=\s|$)/y;
 const SPACE = /[^\S\n]*/y;
 const DASH = /-(?=\s|$)(?:[ \t]+&\S+)?/y;
 const COMMENT = /#.*/sy;
-const BLOCK_KEY = /(["']?)([\w./-]+)\1[ \t]*:(?=\s|$)/y;
+/** Only the forms that Kubernetes uses, since keys are not hidden. Managed fields have a prefix. */
+const BLOCK_KEY = /(["']?)([\w./-]+|[fk]:\S+)\1[ \t]*:(?=\s|$)/y;
 const BLOCK_HEADER = /[|>][+\-\d]{0,2}(?=\s*$|\s+#)/y;
 const BLOCK_VALUE = new RegExp(String.raw`(?:${QUOTED}|[^\s"']\S*)(?=\s+#)|.*\S`, "sy");
 const FLOW_OPENING = /[{[]/y;
