@@ -340,3 +340,16 @@ def test_an_error_names_its_field_by_the_label(visitor, protocol, name):
     response = visitor.post("/hunts/new/?scenario=duel", {"seeds": "2", "faults": ["crash"], name: "-1"})
     label = re.search(f'<label for="{name}">(.*?)</label>', response.content.decode())[1]
     assert response.context["refused"].startswith(f"“{label}” ")
+
+
+@pytest.mark.parametrize(("in_scenario", "is_own", "is_hidden"), [
+    ("none", False, False), ("ignores_accepted", False, False), (BUG["faulty"], True, False), (BUG["faulty"], False, True)])
+def test_only_a_bug_that_came_with_another_persons_scenario_is_hidden(visitor, in_scenario, is_own, is_hidden):
+    who = who_of(visitor)
+    document = parse(PROTOCOL | {"config": PROTOCOL["config"] | {"faulty": in_scenario}}).document()
+    owner = {"session_key": next(iter(who.keys))} if is_own else {}
+    scenario = Scenario.objects.create(key="duel", document=document, visibility="public", **owner)
+    hunt = create_hunt(document, who, 2, config=BUG, scenario=scenario)
+    page = visitor.get(f"/hunts/{hunt.pk}/")
+    assert page.context["secret"] is is_hidden and ("<details><summary><span" in page.content.decode()) is is_hidden
+    assert visitor.get(f"/hunts/new/?hunt={hunt.pk}").context["form"]["secret"] is is_hidden

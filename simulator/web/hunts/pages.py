@@ -13,6 +13,7 @@ hunt_new.html       GET /hunts/new/?scenario=<key>[&faulty=<twin>] or ?hunt=<uui
 hunt.html           GET /hunts/<uuid>/           everything written by the server; the script fetches it again while it goes on
     hunt        HUNT (presentation.py)
     facts       FACTS (page_data.py): what the page shows beside the report
+    secret      whether the planted bug is for the reader to find
     POST /hunts/<uuid>/cancel/               stops it
     POST /hunts/<uuid>/run/    moment        "<seed>/<at_ns>": starts a Run of that seed and shows it at that moment
 """
@@ -26,11 +27,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access
+from simulator.runs.access import Who
 from simulator.runs.hunts.creation import create_hunt, proposed_hunt
 from simulator.runs.studies.admission import cancel_study
 from simulator.runs.privacy.redaction import redacted_document
 from simulator.runs.runs.creation import create_run
-from simulator.runs.models import Hunt
+from simulator.runs.models import Hunt, Scenario
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.grouping import join
 from simulator.web import lookup, shown
@@ -83,7 +85,7 @@ def new(request: HttpRequest):
         except Mistake as slip:
             refused = describe_refusal(slip, label_fields(system))
     form = form_of(system, proposal, values)
-    form["secret"] = bool(row) and document["config"].get("faulty", "none") != "none" and "faulty" not in request.GET
+    form["secret"] = _is_hidden(proposal["config"], row, who)
     card = shown.card(row, who) if row else None
     return render(request, "hunt_new.html", {
         "scenario": card, "title": card["title"] if card else hunt_presentation.hunt(before, who)["title"], "system": system,
@@ -100,6 +102,7 @@ def hunt(request: HttpRequest, id):
     card = shown.scenario_card(row, who)
     return render(request, "hunt.html", {
         "hunt": facts, "facts": facts_of(facts, shown.system(facts["system"])), "scenario": card,
+        "secret": _is_hidden(facts["config"], row.scenario, who),
         "page_data": data_of(request, hunt={"id": facts["id"], "unfinished": row.unfinished}),
     })
 
@@ -127,6 +130,13 @@ def run(request: HttpRequest, id):
         messages.error(request, slip.say(_))
         return redirect("hunt", id=id)
     return redirect(hunt_presentation.moment(str(made.pk), {"at_ns": at_ns}))
+
+
+def _is_hidden(config: dict, scenario: Scenario | None, who: Who) -> bool:
+    """Whether the planted bug is for the reader to find: it came with somebody else's scenario, and was not chosen for the hunt."""
+    if scenario is None or access.mine(who, Scenario.objects.filter(pk=scenario.pk)).exists():
+        return False
+    return config.get("faulty", "none") == scenario.document["config"].get("faulty", "none") != "none"
 
 
 def _moment(text: str) -> tuple[int, int]:
