@@ -19,5 +19,5 @@ chooses them at random. Afterwards, chronicle.py, causality.py and why.py follow
 Hunts run the same loop without a trace, and custom systems run it with extra checks (custom/).
 """
 
-ENGINE_VERSION = "10"
+ENGINE_VERSION = "11"
 """Part of every digest. Bump it in the commit that changes what any built-in scenario computes."""

@@ -22,8 +22,8 @@ EXPECTED: dict[str, tuple[set[str], str]] = {
     # Planted bugs
     "architecture-bug-to-find": ({"once"}, "A retry after a lost response charges the customer twice."),
     "commit-bug-to-find": (
-        {"atomicity", "clients_hear_the_truth"},
-        "Two participants commit what a third aborts, so the outcome reported to the client is not true of all of them.",
+        {"atomicity", "decisions_are_stable", "clients_hear_the_truth"},
+        "The coordinator tells two participants to commit and a third to abort, so the outcome reported to the client is not true of all.",
     ),
     "edge-bug-to-find": ({"at_least_once"}, "QoS 1 readings sent into a dead uplink never reach the region."),
     "hdfs-missing-fence": (

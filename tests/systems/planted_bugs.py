@@ -1,4 +1,7 @@
-"""For each planted bug of each built-in system: a setup that exposes it, the invariant that it must violate, and the seeds to search.
+"""For each planted bug of each built-in system: the invariants that state the rule it breaks, and a setup that exposes it.
+
+Where an invariant states the very rule that the bug omits, name that one and not its consequences. Otherwise name each invariant that
+the bug can violate first. A run that fails must report one of those that are named (test_broken_rules.py).
 
 This file is written by hand. `python -m tests.systems.witnesses` finds a seed for each setup and stores it in witnesses.json.
 """
@@ -77,6 +80,13 @@ def with_usual_nemesis(scenario: Scenario) -> Scenario:
     return lambda faulty, seed: with_nemesis(scenario(faulty, seed))
 
 
+def each_invariant(first: Setup, *others: str) -> Iterator[Setup]:
+    """The setup, and the same for each further invariant that its bug violates."""
+    yield first
+    for invariant in others:
+        yield replace(first, invariant=invariant, variant="-".join(filter(None, (first.variant, invariant))))
+
+
 def _architecture() -> Iterator[Setup]:
     def setup(bug: str, invariant: str, config: Config, seeds: int = 1, duration_s: float = 30, actions: Any = ()) -> Setup:
         return Setup("architecture", bug, invariant, custom("architecture", config, duration_s, actions), range(1, seeds + 1))
@@ -106,15 +116,16 @@ def _architecture() -> Iterator[Setup]:
 
 
 def _edge() -> Iterator[Setup]:
-    for bug, invariant in {
-        "forgets_packet_ids": "exactly_once",
-        "forgets_when_sent": "at_least_once",
-        "drops_silently": "queues_balance",
-        "control_needs_uplink": "control_is_local",
-        "vectors_are_summed": "no_change_is_lost",
-        "silence_is_health": "waves_wait",
+    scenario = custom("edge", edge.rough(), 12, [(3000, "roll_out", "cloud-0")])
+    for bug, (invariant, *others) in {
+        "forgets_packet_ids": ["exactly_once"],
+        "forgets_when_sent": ["at_least_once"],
+        "drops_silently": ["queues_balance", "at_least_once"],
+        "control_needs_uplink": ["control_is_local"],
+        "vectors_are_summed": ["no_change_is_lost"],
+        "silence_is_health": ["waves_wait"],
     }.items():
-        yield Setup("edge", bug, invariant, custom("edge", edge.rough(), 12, [(3000, "roll_out", "cloud-0")]), range(1, 31))
+        yield from each_invariant(Setup("edge", bug, invariant, scenario, range(1, 31)), *others)
 
 
 def _federated_learning() -> Iterator[Setup]:
@@ -185,18 +196,19 @@ def _paxos() -> Iterator[Setup]:
 def _raft() -> Iterator[Setup]:
     rare = "commits_entries_of_old_terms"
     yield Setup("raft", rare, "leader_completeness", from_library("raft-figure-8-broken", {}))
-    for bug, invariant in {
-        "vote_is_not_persisted": "election_safety",
-        "votes_for_shorter_logs": "leader_completeness",
-        "counts_itself_twice": "election_safety",
-        rare: "leader_completeness",
-        "takes_entries_without_checking": "log_matching",
-        "reads_without_asking": "reads_are_never_stale",
-        "lease_is_too_long": "reads_are_never_stale",
-        "forgets_sessions": "effects_once",
-        "changes_two_servers_at_once": "leader_completeness",
+    for bug, (invariant, *others) in {
+        "vote_is_not_persisted": ["election_safety"],
+        "votes_for_shorter_logs": ["leader_completeness"],
+        "counts_itself_twice": ["election_safety", "leader_completeness"],
+        rare: ["leader_completeness"],
+        "takes_entries_without_checking": ["log_matching"],
+        "reads_without_asking": ["reads_are_never_stale"],
+        "lease_is_too_long": ["reads_are_never_stale"],
+        "forgets_sessions": ["effects_once"],
+        "changes_two_servers_at_once": ["leader_completeness"],
     }.items():
-        yield Setup("raft", bug, invariant, custom("raft", raft.TWINS[bug], 10), variant="nemesis" if bug == rare else "")
+        setup = Setup("raft", bug, invariant, custom("raft", raft.TWINS[bug], 10), variant="nemesis" if bug == rare else "")
+        yield from each_invariant(setup, *others)
 
 
 def _replicated_log() -> Iterator[Setup]:
@@ -211,6 +223,9 @@ def _replicated_log() -> Iterator[Setup]:
     }
     for bug, invariant in invariants.items():
         yield Setup("replicated_log", bug, invariant, custom("replicated_log", logs.changed(logs.RESTLESS, logs.TWINS[bug]), 6))
+    bug = "sequences_forgotten"
+    transactional = logs.changed(logs.changed(logs.RESTLESS, logs.TWINS[bug]), {"producers": {"transaction_ms": 1000}})
+    yield Setup("replicated_log", bug, invariants[bug], custom("replicated_log", transactional, 6), variant="transactions")
     for bug, config in groups.EXPOSING.items():
         yield Setup("replicated_log", bug, invariants[bug], custom("replicated_log", config, 10), variant="groups")
 
@@ -221,7 +236,7 @@ def _replicated_store() -> Iterator[Setup]:
         scenario = custom("replicated_store", partial(conditions.config, design), conditions.duration_s, conditions.actions)
         setup = Setup("replicated_store", bug, invariant, scenario, store_bugs.SEEDS, variant=design if bug in seen else "")
         seen.add(bug)
-        yield setup
+        yield from each_invariant(setup, *store_bugs.FURTHER.get((bug, design), ()))
         if model:
             yield replace(setup, invariant=model, variant=f"{design}-history", in_history=True)
     for bug, isolation in store_bugs.OF_TRANSACTIONS:
@@ -230,16 +245,20 @@ def _replicated_store() -> Iterator[Setup]:
 
 
 def _sharded_files() -> Iterator[Setup]:
-    for bug, invariant in {
-        "lease_is_not_waited_out": "one_primary",
-        "version_is_not_raised": "no_stale_replica",
-        "counts_without_an_answer": "no_stale_replica",
-        "acknowledges_before_it_stores": "no_stale_replica",
+    for bug, (invariant, *others) in {
+        "lease_is_not_waited_out": ["one_primary"],
+        "version_is_not_raised": ["up_to_date_is_complete", "no_stale_replica", "one_primary", "one_order"],
+        "counts_without_an_answer": ["up_to_date_is_complete"],
+        "acknowledges_before_it_stores": ["acknowledged_is_on_all_disks"],
     }.items():
-        yield Setup("sharded_files", bug, invariant, custom("sharded_files", test_gfs.rough, 0.4), range(100))
-    for bug in ("forgets_before_it_has_arrived", "goes_on_behind_the_fence", "acknowledges_before_the_replicas"):
-        scenario = custom("sharded_files", test_hashed.rough, 0.5, test_hashed.CHANGES)
-        yield Setup("sharded_files", bug, "who_is_in_charge_has_everything", scenario, range(30))
+        yield from each_invariant(Setup("sharded_files", bug, invariant, custom("sharded_files", test_gfs.rough, 0.4), range(100)), *others)
+    scenario = custom("sharded_files", test_hashed.rough, 0.5, test_hashed.CHANGES)
+    for bug, (invariant, *others) in {
+        "forgets_before_it_has_arrived": ["forgotten_when_others_have_it"],
+        "goes_on_behind_the_fence": ["who_is_in_charge_has_everything", "acknowledged_is_everywhere"],
+        "acknowledges_before_the_replicas": ["acknowledged_is_everywhere"],
+    }.items():
+        yield from each_invariant(Setup("sharded_files", bug, invariant, scenario, range(30)), *others)
     partitions = {"rate_per_s": 40, "mean_duration_ms": 60, "spare": "nobody", "faults": ["partition", "isolate", "cut"]}
     damage = [(30 + 10 * n, "corrupt", f"data_node-{n % 4}") for n in range(6)]
     hdfs: list[tuple[str, str, Config, Config, list[tuple[Any, ...]]]] = [
@@ -257,16 +276,17 @@ def _sharded_files() -> Iterator[Setup]:
 def _two_phase_commit() -> Iterator[Setup]:
     config = {**commit.RESTLESS, "nemesis": commit.nemesis(commit.EVERYTHING), "participants": 3}
     special = {"decision_is_not_forced": {"crashes": {"some_told": 0.5, "restart_after_ms": 5}}}
-    for bug, invariant in {
-        "vote_is_not_forced": "promises_are_kept",
-        "decision_is_not_forced": "atomicity",
-        "decides_when_in_doubt": "atomicity",
-        "presumes_wrongly": "atomicity",
-        "forgets_too_early": "atomicity",
-        "majority_is_enough": "all_voted_yes",
-        "recovers_without_locks": "locks_are_exclusive",
+    for bug, (invariant, *others) in {
+        "vote_is_not_forced": ["vote_before_message", "promises_are_kept"],
+        "decision_is_not_forced": ["decision_before_message"],
+        "decides_when_in_doubt": ["nobody_decides_alone"],
+        "presumes_wrongly": ["decisions_are_stable", "all_voted_yes", "decision_before_message", "atomicity"],
+        "forgets_too_early": ["decisions_are_stable"],
+        "majority_is_enough": ["all_voted_yes"],
+        "recovers_without_locks": ["locks_are_exclusive"],
     }.items():
-        yield Setup("two_phase_commit", bug, invariant, custom("two_phase_commit", config | special.get(bug, {}), commit.SHORT_S))
+        scenario = custom("two_phase_commit", config | special.get(bug, {}), commit.SHORT_S)
+        yield from each_invariant(Setup("two_phase_commit", bug, invariant, scenario), *others)
 
 
 @cache

@@ -178,7 +178,7 @@ def test_the_page_says_the_rate_the_interval_and_the_schedule(visitor, found):
     text = visitor.get(f"/hunts/{found.pk}/").content.decode()
     said = visitor.get(f"/api/hunts/{found.pk}/").json()
     assert f"An invariant was violated in {said['violations']} of {SEEDS} seeds." in text and said["worst"]["sentence"] in text
-    assert said["run"] in text and said["worst_run"] in text and "95 % confidence interval: 11.5 % to 43.4 %" in text
+    assert said["run"] in text and said["worst_run"] in text and "95 % confidence interval: 14.3 % to 47.6 %" in text
     assert all(action["said"] in text for action in said["shrunk"]["actions"])
 
 

@@ -25,7 +25,8 @@ def exactly_once(world: World[Config]) -> Breach | None:
 
 
 @always(
-    N_("No silent loss: a QoS 1 or 2 message stays queued until the peer has received it or it is counted as dropped."), watch=("_missing",)
+    N_("No silent loss: a QoS 1 or 2 message that has not reached the peer is sent on the next connection, or counted as dropped."),
+    watch=("_missing",),
 )
 def at_least_once(world: World[Config]) -> Breach | None:
     missing = node_as(world, MqttEndpoint)._missing

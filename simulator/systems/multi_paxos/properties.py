@@ -4,12 +4,13 @@ The history keeps, slot by slot, the command that was decided and what a single 
 what was accepted is read from the disks, for a vote that a crash took back was never told to anybody.
 """
 
-from itertools import filterfalse
+from itertools import filterfalse, pairwise
 from typing import NamedTuple
 
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.parts.ballot import lower
+from simulator.parts.promises import track_promise
 from simulator.systems.multi_paxos.config import quorum
 from simulator.systems.multi_paxos.messages import NOOP
 from simulator.systems.multi_paxos.server import Server
@@ -30,7 +31,6 @@ class History:
 
     decided: slot -> command. after: by slot, from 0. slots: (client, number) -> the slot where it was executed.
     clash: the first (slot, one command, another) that were both chosen or decided.
-    promised: acceptor -> its highest promise. counted: proposer -> its `promises` as last seen. voted: (acceptor, slot, vote) of all.
     """
 
     def __init__(self, options):
@@ -38,7 +38,6 @@ class History:
         self.decided, self.votes, self.slots = {}, {}, {}
         self.seen_votes, self.seen_logs = {}, {}
         self.after = [After({}, 0)]
-        self.promised, self.voted, self.counted = {}, set(), {}
         self.latest: dict[str, int] = {}
         self.clash = self.holds = self.log = None
 
@@ -92,17 +91,11 @@ def history(world) -> History:
     try:
         found = world.ghost["history"]
     except KeyError:
-        found = _history(world)
+        found = world.ghost["history"] = History(world.options)
     node = world.node
     if isinstance(node, Server) and (node.log is not found.log or node.disk.holds is not found.holds):  # several ask about one event
         found.see(node)
     return found
-
-
-def _history(world) -> History:
-    if "history" not in world.ghost:
-        world.ghost["history"] = History(world.options)
-    return world.ghost["history"]
 
 
 @always(N_("Agreement: at most one command is chosen per slot."), watch=("accepted", "log"))
@@ -115,33 +108,28 @@ def one_command_a_slot(world):
     return Breach(N_("Slot {slot} holds both {a} and {b}."), slot=slot, a=_said(one), b=_said(other))
 
 
-@always(N_("No broken promises: a server never votes in a ballot lower than one it has promised."), watch=("promises", "accepted"))
+@always(N_("No broken promises: a server never votes in a ballot lower than one it has promised."),
+        watch=("promised", "accepted", "_voted", "health"))
 def promise_kept(world):
-    """P1a of Lamport 2001. A promise counts from when the one that asked for it has it."""
-    node, past = world.node, world.ghost.get("history") or _history(world)
+    """P1a of Lamport 2001."""
+    node = world.node
     if not isinstance(node, Server):
         return None
-    kept, known, broken = past.promised, past.voted, None
-    if past.counted.get(node.id) is not node.promises:
-        past.counted[node.id] = node.promises
-        for acceptor in node.promises:
-            if acceptor not in kept or kept[acceptor] < node.ballot:
-                kept[acceptor] = node.ballot
-    for slot, vote in node.accepted.items():
-        if (one := (node.id, slot, vote)) not in known:
-            known.add(one)
-            if broken is None and lower(vote.ballot, kept.get(node.id)):
-                broken = Breach(N_("{node} voted in slot {slot} with ballot {ballot} after promising ballot {promised}."),
-                                node=node.id, slot=slot, ballot=str(vote.ballot), promised=str(kept[node.id]))
-    return broken
+    promised = track_promise(world, node.promised)
+    event, ballot, slot = node._voted
+    if event == world.event and lower(ballot, promised):
+        return Breach(N_("{node} voted in slot {slot} with ballot {ballot} after promising ballot {promised}."),
+                      node=node.id, slot=slot, ballot=str(ballot), promised=str(promised))
+    return None
 
 
-@always(N_("In-order execution: a command is executed only after all earlier slots are decided."), watch=("applied",))
+@always(N_("In-order execution: a replica executes a command only after those of all earlier slots."), watch=("applied", "_ran"))
 def no_gaps(world):
-    """So that logs are prefixes of each other."""
+    """So that logs are prefixes of each other. A snapshot stands for the slots that it covers."""
     node = world.node
-    if isinstance(node, Server) and history(world).state(node.applied) is None:
-        return Breach(N_("{node} has executed slot {slot}, but an earlier slot is not decided."), node=node.id, slot=node.applied)
+    for before, slot in pairwise(node._ran):
+        if slot != before + 1:
+            return Breach(N_("{node} executed slot {slot} without slot {skipped}."), node=node.id, slot=slot, skipped=before + 1)
     return None
 
 
@@ -185,9 +173,13 @@ def fresh_answers(world):
                       client=operation.client, slot=slot, floor=floor)
     since = max(floor, 0 if slot is None else slot)
     values = [found.after[at].store.get(operation.key) for at in range(since, (top if slot is None else slot) + 1)]
-    if operation.f == "read" and operation.result not in values:
+    if operation.f != "read":
+        return None
+    if operation.result not in values:
         return Breach(N_("{client} read {result} from {key}, a value overwritten before the read began."),
                       client=operation.client, result=operation.result, key=operation.key)
+    # A read that has no slot of its own binds later operations too.
+    world.ghost["answered"] = max(world.ghost["answered"], since + values.index(operation.result))
     return None
 
 

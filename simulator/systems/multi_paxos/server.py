@@ -47,6 +47,7 @@ class Acceptor(Node):
         """Nothing promised, nothing accepted."""
         super().begin()
         self.promised, self.accepted = None, {}
+        self._voted = (None, None, 0)  # (event, ballot, slot) of the last vote, also of one that leaves `accepted` as it is
 
     def on_prepare(self, m: Prepare, src: str):
         """Phase 1b, for all slots at once: promise, if the number is higher than any before."""
@@ -68,6 +69,7 @@ class Acceptor(Node):
         if ballot is not self.promised and lower(ballot, self.promised):
             return self.send(src, Preempted(ballot, self.promised))
         self.promised = ballot
+        self._voted = (self.cluster.event, ballot, slot)
         if slot > self.applied:
             self.accepted = placed(self.accepted, slot, Vote(ballot, command))
         self.persist("promised", *Replica.kept)
@@ -91,6 +93,7 @@ class Replica(Node):
         self.log, self.floor, self.applied = {}, 0, 0
         self.store, self.replies, self.executed = {}, {}, 0
         self.copies = 0
+        self._ran = ()  # the slots that were last executed in one go, after the one that `applied` named before
 
     def on_decided(self, m: Decided, src: str):
         """The leader tells, or another replica that was asked."""
@@ -105,11 +108,13 @@ class Replica(Node):
 
     def execute(self):
         """The commands of all slots that come next."""
-        before = self.applied
+        before, slots = self.applied, []
         while (slot := self.next_known()) is not None:
             self.apply(self.log[slot])
             self.applied = slot
+            slots.append(slot)
         if self.applied > before:
+            self._ran = (before, *slots)
             totals = run_totals(self.cluster)
             if self.applied > totals["applied"]:
                 totals["applied"] = self.applied

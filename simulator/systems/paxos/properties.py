@@ -6,8 +6,9 @@ What was accepted is read from the disks: a vote that a crash took back was neve
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.parts.ballot import Ballot, lower
+from simulator.parts.promises import track_promise
 from simulator.systems.paxos.config import accept_quorum
-from simulator.systems.paxos.roles import Learner
+from simulator.systems.paxos.roles import Acceptor, Learner
 
 
 def chosen(world) -> dict[str, Ballot]:
@@ -57,22 +58,18 @@ def learning(world):
     return None
 
 
-@always(N_("No broken promises: an acceptor never accepts a ballot lower than one it has promised."), watch=("promises", "accepted"))
+@always(N_("No broken promises: an acceptor never accepts a ballot lower than one it has promised."),
+        watch=("promised", "accepted", "_voted", "health"))
 def promise_kept(world):
-    """P1a (section 2.2). A promise counts from when a proposer has it."""
-    if "promised" not in world.ghost:
-        world.ghost.update(promised={}, known=set())
-    node, kept, known = world.node, world.ghost["promised"], world.ghost["known"]
-    for acceptor in getattr(node, "promises", ()):
-        if acceptor not in kept or kept[acceptor] < node.ballot:
-            kept[acceptor] = node.ballot
-    accepted = getattr(node, "accepted", None)
-    if accepted is None or (node.id, accepted) in known:  # not new: it was there before the promise
+    """P1a (section 2.2)."""
+    node = world.node
+    if not isinstance(node, Acceptor):
         return None
-    known.add((node.id, accepted))
-    if lower(accepted.ballot, kept.get(node.id)):
+    promised = track_promise(world, node.promised)
+    event, ballot = node._voted
+    if event == world.event and lower(ballot, promised):
         return Breach(N_("{node} accepted ballot {ballot} after promising ballot {promised}."),
-                      node=node.id, ballot=str(accepted.ballot), promised=str(kept[node.id]))
+                      node=node.id, ballot=str(ballot), promised=str(promised))
     return None
 
 

@@ -112,6 +112,7 @@ class Acceptor(Participant):
         """Nothing promised, nothing accepted."""
         super().begin()
         self.promised, self.accepted = None, None
+        self._voted = (None, None)  # (event, ballot) of the last vote, also of one that leaves `accepted` as it is
 
     def on_prepare(self, m: Prepare, src: str):
         """Phase 1b: promise, if the number is greater than that of any request it has responded to."""
@@ -131,6 +132,7 @@ class Acceptor(Participant):
             return self.send(src, Preempted(m.ballot, self.promised))
         self.promised = m.ballot
         self.accepted = Proposal(m.ballot, m.value)
+        self._voted = (self.cluster.event, m.ballot)
         self.persist("promised", "accepted")
         self.broadcast(Accepted(m.ballot, m.value), self.audience)
 

@@ -5,11 +5,13 @@ They see more than any server does: every log there has been, and what was commi
 
 from bisect import bisect_right
 from operator import itemgetter
+from typing import NamedTuple
 
+from simulator.engine.log import Log
 from simulator.engine.properties import Breach
 from simulator.engine.words import N_
 from simulator.systems.raft import log as logs
-from simulator.systems.raft.messages import Entry
+from simulator.systems.raft.messages import Entry, Snapshot
 
 MATCH = N_("{node} has an entry at index {index} with term {term}, but earlier in the run an entry with the same index and term had a "
            "different command or preceding entry.")
@@ -146,6 +148,22 @@ class Registers:
         return operation.f == "write" or index >= floor
 
 
+class Election(NamedTuple):
+    """A leader, and what it held when it was elected."""
+
+    term: int
+    leader: str
+    snapshot: Snapshot
+    log: Log
+
+    def lacks(self, index: int, entry: Entry) -> bool:
+        """Whether the leader was elected without this entry."""
+        if index <= self.snapshot.last_index:
+            return False
+        own = logs.entry_at(self.snapshot, self.log, index)
+        return own is None or (own.term, own.command) != (entry.term, entry.command)
+
+
 class History:
     """All of it, in world.ghost["raft"]."""
 
@@ -153,6 +171,9 @@ class History:
         self.leaders: dict[int, str] = {}
         self.candidates: dict[int, tuple[str, ...]] = {}
         self.led: dict[str, tuple] = {}
+        self.elections: dict[tuple[int, str], Election] = {}
+        self.newest_term = 0  # of `elections`
+        self.compared = 0  # the committed entries up to this index have been compared with `elections`
         self.logs, self.committed = Logs(), Committed()
         self.registers = Registers(self.committed)
 

@@ -6,7 +6,7 @@ from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.raft import log as logs
 from simulator.systems.raft.election import CANDIDATE, FOLLOWER, LEADER
-from simulator.systems.raft.history import history
+from simulator.systems.raft.history import Election, history
 
 
 @always(N_("Election safety: at most one leader is elected in a term."), watch=("standing", "term"))
@@ -56,43 +56,53 @@ def state_machine_safety(world):
 
 
 @always(N_("Leader completeness: an entry committed in one term is in the log of every leader of a later term."),
-        watch=("standing",))
+        watch=("standing", "commit_index"))
 def leader_completeness(world):
-    lost = _lacking(world.node, history(world).committed.entries)
+    """Either may come first: a deposed leader can commit after its successor was elected."""
+    node, past = world.node, history(world)
+    first, past.compared = past.compared + 1, len(past.committed.entries)
+    if elected.check(world) and (node.term, node.id) not in past.elections:
+        election = past.elections[node.term, node.id] = Election(node.term, node.id, node.snapshot, node.log)
+        past.newest_term = max(past.newest_term, node.term)
+        lost = _lacking(past, sorted(past.committed.entries), (election,))
+    else:
+        lost = _lacking(past, range(first, past.compared + 1), past.elections.values())
     if lost is None:
         return None
+    election, index = lost
     return Breach(N_("{node} is leader in term {term} but lacks entry {index}, which was committed in term {old}."),
-                  node=world.node.id, term=world.node.term, index=lost[0], old=lost[1])
+                  node=election.leader, term=election.term, index=index, old=past.committed.entries[index][1])
 
 
 @always(N_("Durability: an acknowledged write is never lost."), watch=("standing", "operations"), ended=True)
 def no_acknowledged_write_lost(world):
-    past, operation = history(world), world.operation
-    if operation is not None:
-        if operation.f == "write" and operation.outcome == "ok" and past.registers.index_of(operation) is None:
+    """The acknowledgement may arrive before or after the election of a leader that lacks the write."""
+    node, past, operation = world.node, history(world), world.operation
+    if operation is not None and operation.f == "write" and operation.outcome == "ok":
+        index = past.registers.index_of(operation)
+        if index is None:
             return Breach(N_("The write {key} = {value} was acknowledged to {client} but not committed."),
                           client=operation.client, key=operation.key, value=operation.value)
+        lost = _lacking(past, (index,), past.elections.values())
+    elif operation is None and elected.check(world):
+        lost = _lacking(past, sorted(past.registers.acknowledged), (past.elections[node.term, node.id],))
+    else:
         return None
-    if not elected.check(world):
-        return None
-    acknowledged = past.registers.acknowledged
-    lost = _lacking(world.node, {index: past.committed.entries[index] for index in acknowledged})
     if lost is None:
         return None
-    key, value = acknowledged[lost[0]]
+    election, index = lost
+    command = past.committed.entries[index][0].command
     return Breach(N_("The log of the new leader, {node}, lacks the acknowledged write {key} = {value}."),
-                  node=world.node.id, key=key, value=value)
+                  node=election.leader, key=command.key, value=command.value)
 
 
-def _lacking(node, entries: dict):
-    """(index, term in which it was committed) of the first of `entries` that a new leader should have and lacks."""
-    if node.role != "server" or node.standing != LEADER:
-        return None
-    for index, (entry, term) in sorted(entries.items()):
-        if index > node.snapshot.last_index and term < node.term:
-            own = logs.entry_at(node.snapshot, node.log, index)
-            if own is None or (own.term, own.command) != (entry.term, entry.command):
-                return index, term
+def _lacking(past, indexes, elections):
+    """(Election, index) of the first of these committed entries that a leader of a later term was elected without."""
+    for index in indexes:
+        entry, term = past.committed.entries[index]
+        for election in elections if term < past.newest_term else ():
+            if term < election.term and election.lacks(index, entry):
+                return election, index
     return None
 
 
@@ -110,7 +120,8 @@ def reads_are_never_stale(world):
                   client=operation.client, key=operation.key, value=operation.result)
 
 
-@always(N_("Exactly-once semantics: every state machine applies each committed write once, however often the client retries."), watch=("store",))
+@always(N_("Exactly-once semantics: every state machine applies each committed write once, however often the client retries."),
+        watch=("store", "_wrote"))
 def effects_once(world):
     node = world.node
     if node.role != "server":
@@ -121,6 +132,11 @@ def effects_once(world):
         if value != right:
             return Breach(N_("{node} has {key} = {value} after entry {index}; applying each command once would give {right}."),
                           node=node.id, key=key, value=value, index=node.last_applied, right=right)
+    for index, command in node._wrote:  # a repetition may leave the value as it is
+        first = committed.written.get((command.key, command.value), index)
+        if first < index and committed.entries[index][0].command == command:
+            return Breach(N_("{node} applied {key} = {value} twice: as entry {first} and as entry {index}."),
+                          node=node.id, key=command.key, value=command.value, first=first, index=index)
     return None
 
 

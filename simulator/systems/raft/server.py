@@ -37,6 +37,7 @@ class Server(Elections, Replication, StateMachine, Reads, Membership, Node):
         self._heard_ns = self._lease_ns = None
         self._installed = self._stored = 0
         self._compacting = False
+        self._wrote = ()  # (index, command) of the writes that the last commit applied
         self._progress = self._led_since_ns = 0
         self._round = self._first_of_term = 0
         self._began, self._answered, self._asked, self._proved = {}, {}, set(), 0

@@ -19,7 +19,7 @@ class StateMachine:
         """Everything up to `index` is committed: apply it, in the order of the log."""
         if index <= self.commit_index:
             return
-        self.commit_index = index
+        self.commit_index, self._wrote = index, ()
         if self.standing == LEADER:
             self.reach("committed")
         while self.last_applied < self.commit_index:
@@ -46,6 +46,7 @@ class StateMachine:
         if command.f == "read":
             return self.store.get(command.key)
         self.store = {**self.store, command.key: command.value}
+        self._wrote += ((self.last_applied, command),)
         return None
 
     # Snapshots

@@ -12,8 +12,8 @@ from simulator.systems.replicated_log.clients.producer_state import ProducerStat
 from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.controller.state import ControllerState
 from simulator.systems.replicated_log.groups.consumer.state import ConsumerState
-from simulator.systems.replicated_log.history import History, end_of, has, history_of, leader_replica, since
-from simulator.systems.replicated_log.records import TRANSACTIONAL, Batch, batch_name, contains, index_of
+from simulator.systems.replicated_log.history import end_of, has, history_of, leader_replica, since
+from simulator.systems.replicated_log.records import ABORT, TRANSACTIONAL, Batch, batch_name, contains, index_of
 
 LOOKBACK = 64
 """The number of recent batches that an invariant searches, such as for a producer's previous batch."""
@@ -58,7 +58,12 @@ def one_controller_an_epoch(world: World[Config]) -> Breach | None:
 @always(N_("Leader validity: a partition's leader is always in the ISR, and its leader epoch never decreases."), watch=("partitions",))
 def leaders_are_in_sync(world: World[Config]) -> Breach | None:
     history = history_of(world)
+    known = dict(history.states)
     for partition, state in history.changed(node_as(world, ControllerState).partitions):
+        before = known.get(partition, state)
+        if state.epoch > before.epoch and state.leader_epoch < before.leader_epoch:
+            template = N_("The leader epoch of {partition} falls from {before} to {epoch}.")
+            return Breach(template, partition=partition, before=before.leader_epoch, epoch=state.leader_epoch)
         if state.leader is not None and state.leader not in state.isr:
             return Breach(N_("Broker {leader} leads {partition} but is not in the ISR."), leader=state.leader, partition=partition)
     return None
@@ -120,52 +125,59 @@ def _differs(replica: Replica, known: list[Batch]) -> Batch | None:
     ended=True,
 )
 def acknowledged_records_stay(world: World[Config]) -> Breach | None:
+    """Either may come first: a deposed leader's acknowledgement can arrive after the election of its successor."""
     history, operation = history_of(world), world.operation
     if operation is not None:
-        if operation.f == "send" and operation.outcome == "ok" and operation.result is not None:
-            history.acknowledged.setdefault(operation.key, []).append((operation.result, operation.value))
-        return None
+        if operation.f != "send" or operation.outcome != "ok" or operation.result is None:
+            return None
+        record = operation.result, operation.value
+        history.acknowledged.setdefault(operation.key, []).append(record)
+        leader = leader_replica(world, operation.key) if history.newest_epochs.get(operation.key) else None
+        return None if leader is None or history.is_deposed(leader) else _check_leader(world, leader, *record)
     node = node_as(world, BrokerState)
     for partition, epoch in node.leads.items():
         replica = node.replicas[partition]
         if replica.leadership is None or (partition, epoch, "looked") in world.ghost:
             continue
         world.ghost[partition, epoch, "looked"] = True
-        if history.is_deposed(replica):
-            continue  # it has learned of its election too late, and need not have its successor's records
-        lost = _lacks(replica, history, partition)
-        history.lost = history.lost or bool(lost)
-        if lost and world.options.producers.acks == "all" and not may_lose(world, partition):
-            return Breach(
-                N_("{node} leads {partition} in epoch {epoch} but is missing {lost}, which had been acknowledged."),
-                node=world.node.id,
-                partition=partition,
-                epoch=epoch,
-                lost=lost,
-            )
+        known = history.acknowledged.get(partition)
+        # A deposed one has learned of its election too late, and need not have its successor's records.
+        if known and not history.is_deposed(replica) and (breach := _check_leader(world, replica, *max(known[-LOOKBACK:]))):
+            return breach
     return None
 
 
-def _lacks(replica: Replica, history: History, partition: str) -> str:
-    """The name of the last acknowledged batch if the replica lacks it, else ""."""
-    known = history.acknowledged.get(partition)
-    if not known:
-        return ""
-    base, acknowledged = max(known[-LOOKBACK:])
-    return "" if base < replica.start or contains(replica.log, base, acknowledged) else acknowledged
+def _check_leader(world: World[Config], leader: Replica, offset: int, name: str) -> Breach | None:
+    """Note whether the leader lacks an acknowledged batch. That is a violation unless the options allow the loss."""
+    if offset < max(leader.start, leader.cleaned) or contains(leader.log, offset, name):
+        return None
+    history = history_of(world)
+    history.lost = True
+    if world.options.producers.acks != "all" or may_lose(world, leader.partition):
+        return None
+    return Breach(
+        N_("{node} leads {partition} in epoch {epoch} but is missing {lost}, which had been acknowledged."),
+        node=history.leaders[leader.partition, leader.epoch],
+        partition=leader.partition,
+        epoch=leader.epoch,
+        lost=name,
+    )
 
 
 @always(N_("Idempotence: an idempotent producer's batches are stored once and in order."), watch=("logs",))
 def stored_once(world: World[Config]) -> Breach | None:
     node, producers = node_as(world, BrokerState), world.options.producers
-    if node.last_append[0] != node.cluster.event or not producers.sequenced or producers.transaction_ms is not None:
+    if node.last_append[0] != node.cluster.event or not producers.sequenced:
         return None
     for replica, batch in node.last_append[1]:
         nth = index_of(replica.log, batch.base)
         log, before = replica.log, None
         for place in range(nth - 1, nth - 1 - LOOKBACK if nth > LOOKBACK else -1, -1):
-            if log.items[log.start + place].writer == batch.writer:
-                before = log.items[log.start + place]
+            earlier = log.items[log.start + place]
+            if earlier.kind == ABORT and earlier.producer == batch.producer:
+                break  # the producer writes the records of an aborted transaction again
+            if earlier.writer == batch.writer:
+                before = earlier
                 break
         if before is not None and before.first + before.records > batch.first:
             return Breach(
@@ -226,7 +238,7 @@ def led_by_another(world: World[Config]) -> bool:
     return any([epoch > 0 for epoch in node_as(world, BrokerState).leads.values()])
 
 
-@sometimes(N_("An acknowledged record is lost."), watch=("leads",))
+@sometimes(N_("An acknowledged record is lost."), watch=("leads", "operations"), ended=True)
 def record_lost(world: World[Config]) -> bool:
     return history_of(world).lost
 

@@ -1,6 +1,6 @@
 """What a replicated store promises, each design what it can, and what must come about in some run."""
 
-from operator import attrgetter, ge
+from operator import attrgetter, ge, itemgetter
 
 from simulator.engine.findings import record_leader
 from simulator.engine.properties import Breach, always, sometimes
@@ -18,6 +18,7 @@ IN_FLIGHT_NS = 1_000_000_000
 """How long messages are thought to be on their way."""
 
 _condition = attrgetter("state", "handling_ns")
+HEALTHY = ("up", 0)
 
 
 @always(N_("No stale reads (checked only for designs with this guarantee). With ABD, the consensus log, synchronous backups or chain "
@@ -117,33 +118,42 @@ def read_repair_mends(world):
     known = node.role != "client" or mending is None or world.ghost.get(("mending", node.id)) is mending
     if known and not repairs:
         return None
-    quiet = not world.cut and not world.altered and not world.network.loss and {*map(_condition, world.ordered)} == {("up", 0)}
-    if not quiet:
-        repairs.clear()
-        return None
     if not known:
         world.ghost["mending", node.id] = mending
-        repairs.append((world.now_ns + max(REPAIRED_WITHIN_NS, REPAIRED_WITHIN_READS * mending[3]), mending[:3]))
-        repairs.sort(key=lambda one: one[0])
+        key, state, stale, took_ns = mending
+        due_ns = world.now_ns + max(REPAIRED_WITHIN_NS, REPAIRED_WITHIN_READS * took_ns)
+        repairs += [(due_ns, node.id, replica, key, state) for replica in stale]
+        repairs.sort(key=itemgetter(0))
+    if world.network.loss:
+        repairs.clear()
+    elif world.cut or world.altered or {*map(_condition, world.ordered)} != {HEALTHY}:
+        repairs[:] = [repair for repair in repairs if _is_reachable(world, *repair[1:3])]
     while repairs and repairs[0][0] <= world.now_ns:
-        key, state, stale = repairs.pop(0)[1]
-        merge = POLICIES[world.options.replication.conflicts].merge
-        for replica in stale:
-            own = world.nodes[replica].store.get(key)
-            if own is None or merge(own, state) != own:
-                return Breach(N_("{replica} returned a stale version of {key} and has still not been repaired."), replica=replica, key=key)
+        _due_ns, _client, replica, key, state = repairs.pop(0)
+        own = world.nodes[replica].store.get(key)
+        if own is None or POLICIES[world.options.replication.conflicts].merge(own, state) != own:
+            return Breach(N_("{replica} returned a stale version of {key} and has still not been repaired."), replica=replica, key=key)
     return None
 
 
-@always(N_("Causal delivery: a replica makes a write visible only after all the writes it depends on are visible."), watch=("applied",), when=("replication.name", ("causal",)))
+def _is_reachable(world, client: str, replica: str) -> bool:
+    """Whether no fault stands between a repair and its replica. Faults elsewhere excuse nothing."""
+    link = (client, replica)
+    return link not in world.cut and link not in world.altered and _condition(world.nodes[replica]) == HEALTHY
+
+
+@always(N_("Causal delivery: a replica makes a write visible only after all the writes it depends on are visible."),
+        watch=("applied", "_shown"), when=("replication.name", ("causal",)))
 def dependencies_come_first(world):
-    applied = getattr(world.node, "applied", None)  # clients have none
-    if applied is None:
-        return None
-    shown = world.node.vector
-    if all(map(ge, shown, applied.after)):
-        return None
-    return Breach(N_("{node} made {key} = {value} visible before one of its dependencies."), node=world.node.id, key=applied.key, value=applied.version.value)
+    """The writes of one event become visible together, so their order within it does not matter."""
+    _event, before, updates = world.node._shown
+    visible = list(before)
+    for update in sorted(updates, key=lambda update: sum(update.after)):
+        if not all(map(ge, visible, update.after)):
+            return Breach(N_("{node} made {key} = {value} visible before one of its dependencies."),
+                          node=world.node.id, key=update.key, value=update.version.value)
+        visible[update.origin] = max(visible[update.origin], update.number)
+    return None
 
 
 @always(N_("Hinted handoff: a hint is kept until its target replica has the write."), watch=("hints",), when=("replication.name", ("dynamo",)))

@@ -2,7 +2,7 @@
 
 In world.ghost, by transaction: `ends` ((participant, branch) -> Decision), `voted` (participant -> vote that was
 heard), `among` (the branches that were named in Prepare), `told` (what a coordinator told its client); by participant:
-`held` (what it has voted yes on and not decided).
+`held` (what it has voted yes on and not decided). `announced`: (txn, decision) that a coordinator has told first in this event.
 
 Only a branch that was named in Prepare has an outcome. A participant may make others: it lets one go that nobody
 asked to vote and is given the work again, or the network delivers the work twice. Those are locks that were held.
@@ -15,8 +15,18 @@ def remember(world):
     if ghost.get("seen") is not seen:  # several properties ask about one event
         if "ends" not in ghost:
             ghost.update({name: {} for name in ("ends", "voted", "among", "told", "held")})
-        ghost["seen"], ghost["ended"] = seen, _updated(world.node, ghost)
+        ghost["seen"], ghost["announced"] = seen, None
+        ghost["ended"] = _updated(world.node, ghost)
     return ghost["ended"]
+
+
+def committed(world) -> tuple[str, str] | None:
+    """(txn, who decided it) where the node of this event has just committed: a participant its branch, or a coordinator by announcing it."""
+    ended = remember(world)
+    txn, decision = world.ghost["announced"] or ("", "")
+    if decision == "commit":
+        return txn, world.node.id
+    return (ended[0], ended[1].by) if ended is not None and ended[1].decision == "commit" else None
 
 
 def outcomes(ghost: dict, txn: str) -> dict:
@@ -34,12 +44,11 @@ def _updated(node, ghost: dict):
         for txn in node.in_doubt:
             if txn not in ghost["among"]:
                 ghost["among"][txn] = node.branches[txn].among
+            ghost["held"].setdefault(node.id, {})[txn] = True
         return _ended(node, ghost) if node.decided else None
     if getattr(node, "heard", None) is not None:
         txn, participant, vote = node.heard
         ghost["voted"].setdefault(txn, {})[participant] = vote
-        if vote == "yes" and participant not in outcomes(ghost, txn):
-            ghost["held"].setdefault(participant, {})[txn] = True
     if getattr(node, "told", None):
         _told(node, ghost)
     return None
@@ -66,3 +75,4 @@ def _told(node, ghost: dict) -> None:
     txn = next(reversed(node.told))
     if txn not in ghost["told"]:
         ghost["told"][txn] = node.told[txn].decision
+        ghost["announced"] = txn, ghost["told"][txn]

@@ -4,7 +4,7 @@ from operator import attrgetter
 
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
-from simulator.systems.two_phase_commit.history import outcomes, remember
+from simulator.systems.two_phase_commit.history import committed, outcomes, remember
 from simulator.systems.two_phase_commit.tally import tally
 from simulator.systems.two_phase_commit.participant import OPERATOR
 
@@ -55,11 +55,12 @@ def atomicity(world):
     return Breach(N_("{commits} committed {txn} and {aborts} aborted it"), commits=", ".join(commits), aborts=", ".join(aborts), txn=txn)
 
 
-@always(N_("No unilateral decisions: a participant that has voted yes never decides on its own."), watch=("decided",))
+@always(N_("No unilateral decisions: a participant that has voted yes never decides on its own."), watch=("decided",),
+        when=("protocol.name", ("two_phase", "paxos_commit")))
 def nobody_decides_alone(world):
-    """What it decides somebody else has told it, or the operator."""
+    """What it decides somebody else has told it, or the operator. The termination protocol of three-phase commit gives this up."""
     ended = remember(world)
-    if ended is None or world.options.protocol.name == "three_phase":
+    if ended is None:
         return None
     txn, end = ended
     if end.doubt_ns is not None and end.by == world.node.id:
@@ -69,7 +70,7 @@ def nobody_decides_alone(world):
 
 @always(N_("Irrevocability: a decision is never changed."), watch=("decided",))
 def decisions_are_stable(world):
-    """Also not by a crash: who forgets its decision is in doubt again, and comes to the same one."""
+    """Also not by a crash: who forgets its decision is in doubt again, and comes to the same one. That goes for a coordinator, too."""
     ended = remember(world)
     if ended is None:
         return None
@@ -77,35 +78,40 @@ def decisions_are_stable(world):
     first = outcomes(world.ghost, txn)[world.node.id]
     if first.decision != end.decision and OPERATOR not in (first.by, end.by):
         return Breach(N_("{node} decided {first} and later {then} for {txn}"), node=world.node.id, txn=txn, first=first.decision, then=end.decision)
+    told = world.ghost["told"].get(txn, end.decision)
+    if told != end.decision and end.by in world.roster["coordinator"]:
+        return Breach(N_("{node} decided {first} and later {then} for {txn}"), node=end.by, txn=txn, first=told, then=end.decision)
     return None
 
 
-@always(N_("Validity: a transaction commits only if all participants voted yes."), watch=("decided",))
+@always(N_("Validity: a transaction commits only if all participants voted yes."), watch=("decided", "told"))
 def all_voted_yes(world):
     """All but those who only read."""
-    ended = remember(world)
-    if ended is None or ended[1].decision != "commit" or ended[1].by == OPERATOR:
+    txn, by = committed(world) or ("", OPERATOR)
+    if by == OPERATOR:
         return None
-    votes = world.ghost["voted"].get(ended[0], {})
-    missing = [node for node, _branch in world.ghost["among"].get(ended[0], ()) if votes.get(node) not in ("yes", "read")]
+    votes = world.ghost["voted"].get(txn, {})
+    missing = [node for node, _branch in world.ghost["among"].get(txn, ()) if votes.get(node) not in ("yes", "read")]
     if missing:
-        return Breach(N_("{node} committed {txn} without a yes vote from {missing}"), node=world.node.id, txn=ended[0], missing=", ".join(missing))
+        return Breach(N_("{node} committed {txn} without a yes vote from {missing}"), node=world.node.id, txn=txn, missing=", ".join(missing))
     return None
 
 
-@always(N_("Durable decisions: a commit decision is on the deciding node's disk before it is announced."), watch=("decided",))
+@always(N_("Durable decisions: a commit decision is on the deciding node's disk before it is announced."), watch=("decided", "told"))
 def decision_before_message(world):
-    """The coordinator's commit record; with Paxos commit the votes on the disks of a majority of acceptors."""
-    ended = remember(world)
-    if ended is None or ended[1].decision != "commit" or ended[1].by not in world.roster["coordinator"]:
+    """The coordinator's commit record; with Paxos commit the votes on the disks of a majority of acceptors.
+
+    A transaction that has only read has no prepared branch, and needs no record.
+    """
+    txn, by = committed(world) or ("", "")
+    if by not in world.roster["coordinator"] or txn not in world.ghost["among"]:
         return None
-    txn, end = ended
     if world.options.protocol.name == "paxos_commit":
         lacking = _not_chosen(world, txn)
     else:
-        kinds = {one.kind for one in world.disk(end.by).get("log", ()) if one.txn == txn}
+        kinds = {one.kind for one in world.disk(by).get("log", ()) if one.txn == txn}
         forgotten = not kinds and getattr(world.options.protocol, "presume", "") == "commit"
-        lacking = () if "commit" in kinds or forgotten else (end.by,)
+        lacking = () if "commit" in kinds or forgotten else (by,)
     if lacking:
         return Breach(N_("{node} has committed {txn}, but the decision is not on disk at {lacking}"),
                       node=world.node.id, txn=txn, lacking=", ".join(lacking))
@@ -123,7 +129,8 @@ def _not_chosen(world, txn: str) -> tuple[str, ...]:
     return tuple(lacking) if 2 * len(lacking) >= len(world.roster["acceptor"]) else ()
 
 
-@always(N_("Prepared state survives crashes: a participant that has voted yes waits for the decision, even after a restart."), watch=("in_doubt",))
+@always(N_("Prepared state survives crashes: a participant that has voted yes remembers its vote until it decides, even after a "
+           "restart."), watch=("in_doubt",))
 def promises_are_kept(world):
     """A participant that has forgotten its vote has aborted without saying so."""
     remember(world)

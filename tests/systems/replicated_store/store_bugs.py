@@ -99,6 +99,12 @@ CAUGHT = [
     ("read_repair_is_missing", "last_write_wins", CALM, "read_repair_mends", None),
     ("hints_go_before_they_arrive", "last_write_wins", Conditions({"replicas": 5}), "hints_are_kept", None),
 ]
+FURTHER = {
+    ("reads_without_checking", "consensus_log"): ["no_split_brain"],
+    ("acknowledges_before_storing", "consensus_log"): ["one_leader_an_epoch"],
+    ("missing_fence", "semi_synchronous"): ["one_leader_an_epoch"],
+}
+"""(bug, design) -> invariants that the bug can violate without the one in CAUGHT."""
 OF_TRANSACTIONS = [
     ("lets_go_before_the_decision", "serializable"),
     ("reads_the_latest", "snapshot"),

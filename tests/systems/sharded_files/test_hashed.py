@@ -124,7 +124,7 @@ def test_copies_are_throttled():
 @pytest.mark.parametrize(("epoch", "violated"), [(1, False), (2, False), (3, True)])
 def test_safe_migration_is_checked_once_per_epoch_when_a_primary_takes_over(epoch, violated):
     """A write that is acknowledged after the takeover in epoch 2 is a matter for the durability invariant."""
-    past, node = History(1), SimpleNamespace(id="data_node-0", _charge=(0,), _shards={0: Shard(epoch=2)})
+    past, node = History(), SimpleNamespace(id="data_node-0", _charge=(0,), _shards={0: Shard(epoch=2)})
     world = SimpleNamespace(node=node, ghost={"hashed": past})
     assert who_is_in_charge_has_everything.check(world) is None
     past.acknowledged[0], node._shards[0] = {"f0": (1, 1)}, Shard(epoch=epoch)

@@ -106,7 +106,12 @@ def is_orphan(s: View, task: Task) -> bool:
 
 @plain
 def report_violation(s: View, c: Cells, invariant: Invariant, task: Task, subject: int) -> None:
-    """Record that a task violated an invariant. Violations are dropped while the table is full."""
+    """Record that a task violated an invariant. Repetitions are left out, so that they cannot crowd out another invariant."""
+    for row in range(c.violations):
+        known = s.violations[row]
+        # The subject of ATOMICITY decides whether a saga or an outbox is reported.
+        if known.invariant == invariant and (invariant != Invariant.ATOMICITY or known.subject == subject):
+            return
     if c.violations < len(s.violations):
         violation = s.violations[c.violations]
         violation.invariant = invariant

@@ -121,6 +121,8 @@ def discard(node: EndpointState, session: Session, cause: str = SESSION) -> None
     node.queued -= session.spool.count
     while session.spool.count:
         drop(node, session, session.spool.oldest(), cause)
+    if session.counters.undelivered:
+        node._missing = session.peer, session.counters.undelivered
 
 
 def _can_send_now(node: EndpointState, session: Session, qos: int) -> bool:
@@ -193,6 +195,8 @@ def _overflow(node: EndpointState, session: Session, entry: QueueEntry) -> None:
         node.observer.released(node.role, entry, FULL[node.role])
     else:
         drop(node, session, entry, FULL[node.role])
+    if entry.packet in node.observer.undelivered:
+        node._missing = session.peer, 1
     node.audit(session)
 
 

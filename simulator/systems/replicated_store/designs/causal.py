@@ -55,6 +55,7 @@ class CausalReplica(Replica):
         self.vector = (0,) * len(self.roster["replica"])
         self.log, self.lamport, self.sessions = (), 0, {}
         self.known, self.pending, self.requests, self.applied = {}, (), (), None
+        self._shown = (None, (), ())  # (event, the vector before it, the updates that it made visible)
 
     def on_start(self):
         """Exchange vector clocks from time to time."""
@@ -97,6 +98,8 @@ class CausalReplica(Replica):
     def _apply(self, update: Update) -> None:
         """Show it; of two writes that know nothing of each other the one with the later Lamport clock stays."""
         origin, number, key, version, _after = update
+        event, before, updates = self._shown
+        self._shown = (event, before, (*updates, update)) if event == self.cluster.event else (self.cluster.event, self.vector, (update,))
         vector = list(self.vector)
         if number > vector[origin]:
             vector[origin] = number

@@ -84,20 +84,30 @@ def acknowledged_is_on_all_disks(world):
     return None
 
 
-@always(N_("At-least-once append: every up-to-date replica contains each acknowledged write at least once."), watch=("stored",))
+@always(N_("At-least-once append: every up-to-date replica contains each acknowledged write at least once."), watch=("stored", "acknowledged"))
 def up_to_date_is_complete(world):
+    """Either may come first: the replica gets the current version, or the write is acknowledged."""
     node = world.node
-    if node.stored is None or node.stored[1] is not None:
+    if node.stored is not None and node.stored[1] is None:
+        handle = node.stored[0]
+        if breach := _incomplete(world, node, handle, history(world).acknowledged.get(handle, ())):
+            return breach
+    if node.acknowledged is None or world.ghost.get(("compared", node.id)) is node.acknowledged:
         return None
-    handle, _piece, version = node.stored
-    newest, chunk = current(world, handle), node.chunk(handle)
-    if newest is None or chunk is None or version < newest:
+    handle, _number, name = world.ghost["compared", node.id] = node.acknowledged
+    found = (_incomplete(world, other, handle, (name,)) for other in world.of("chunkserver") if other.state != "removed")
+    return next(filter(None, found), None)
+
+
+def _incomplete(world, node, handle: int, acknowledged) -> Breach | None:
+    """The violation where this replica has the current version but lacks something acknowledged."""
+    chunk = node.chunk(handle)
+    newest = None if chunk is None else current(world, handle)
+    name = None if newest is None or chunk.version < newest else lacking(chunk, acknowledged)
+    if name is None:
         return None
-    name = lacking(chunk, history(world).acknowledged.get(handle, ()))
-    if name is not None:
-        return Breach(N_("{node} has version {version} of chunk {chunk} but lacks {name}, which was acknowledged."),
-                      node=node.id, version=version, chunk=handle, name=name)
-    return None
+    return Breach(N_("{node} has version {version} of chunk {chunk} but lacks {name}, which was acknowledged."),
+                  node=node.id, version=chunk.version, chunk=handle, name=name)
 
 
 @always(N_("No stale replica locations: the master never directs a client to a stale replica."), watch=("given",))

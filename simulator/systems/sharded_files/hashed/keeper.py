@@ -42,6 +42,7 @@ class Keeper(Moves, Node):
         self.moved, self.moved_mb = 0, 0.0
         self._writes, self._acknowledged, self._repeating = {}, None, False
         self._shards = {}
+        self._deleted = (None, ())  # (event, the shards that it deleted)
         self.begin_moves()
         if self.cluster.now_ns == 0 and self.id in self.roster.get("data_node", ()):
             self.disk.store(0, self._delivered())
@@ -87,6 +88,9 @@ class Keeper(Moves, Node):
         setattr(self, field, shard)
         self.persist(field, then=then, about=about)
         self.used_mb = round(self.used_mb + (shard.mb if shard.ready else 0) - (old.mb if old.ready else 0), 6)
+        if old.ready and not shard.ready:
+            event, deleted = self._deleted
+            self._deleted = (self.cluster.event, (*deleted, nth) if event == self.cluster.event else (nth,))
         if old.ready != shard.ready:
             self.replicas += 1 if shard.ready else -1
             if self.blocks is not None:

@@ -1,7 +1,5 @@
 """What the hashed design promises, whatever breaks while fewer nodes are given up at a time than there are replicas."""
 
-from itertools import filterfalse
-
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.sharded_files.hashed.shard import NOTHING
@@ -11,20 +9,18 @@ OLDER = N_("{node} is primary for shard {shard}, but its {file} is older than an
 
 class History:
     """acknowledged: shard -> file -> stamp of the newest write that was acknowledged. charge: shard -> (epoch, node) of who serves it in
-    the newest epoch so far. given_up: shards all of whose owners were given up, for whose files nobody vouches. blocks: node -> what it held."""
+    the newest epoch so far. given_up: shards all of whose owners were given up, for whose files nobody vouches."""
 
-    def __init__(self, shards: int = 0):
-        self.fields = [f"_s{number}" for number in range(shards)]
+    def __init__(self):
         self.acknowledged: dict[int, dict[str, tuple]] = {}
         self.charge: dict[int, tuple[int, str]] = {}
-        self.blocks: dict[str, dict[int, None]] = {}
         self.while_moving = False
 
 
 def history(world) -> History:
     """The history of this run so far."""
     if "hashed" not in world.ghost:
-        world.ghost["hashed"] = History(getattr(world.options.design, "shards", 0))
+        world.ghost["hashed"] = History()
     return world.ghost["hashed"]
 
 
@@ -77,15 +73,12 @@ def acknowledged_is_everywhere(world):
     return None
 
 
-@always(N_("Safe deletion: a node deletes a shard only after another node has all acknowledged writes to that shard."), watch=("blocks",))
+@always(N_("Safe deletion: a node deletes a shard only after another node has all acknowledged writes to that shard."),
+        watch=("blocks", "_deleted"))
 def forgotten_when_others_have_it(world):
     node, past = world.node, history(world)
-    if node.blocks is None or not hasattr(node, "_charge"):
-        return None
-    before = past.blocks.get(node.id, {})
-    holds, fields, either = node.disk.holds, past.fields, before | dict.fromkeys(node.blocks)
-    past.blocks[node.id] = kept = {number: None for number in either if holds.get(fields[number], NOTHING).ready}
-    for number in filterfalse(kept.__contains__, before):
+    event, deleted = getattr(node, "_deleted", (None, ()))
+    for number in deleted if event == world.event else ():
         if node.id in (node.membership.expelled if node.membership else ()):
             continue
         acknowledged = past.acknowledged.get(number, {})

@@ -46,6 +46,7 @@ class BlockMap:
     moves: block -> (from node, to node), where the balancer wants it. early: replicas of blocks, or under stamps, that the edit log has not come to. racks: whether racks are looked at.
     trimmed: replicas that were too many. located: blocks of which a replica is known, counted from when nothing was known.
     postponed: blocks whose excess replicas stay until every node that holds one is live.
+    reviewed: blocks that the invariant on racks has yet to look at.
     """
 
     def __init__(self, space: Namespace, replication: int, racks: bool):
@@ -60,6 +61,7 @@ class BlockMap:
         self.early: dict[int, dict[int, Replica]] = {}
         self.moves: dict[int, tuple[int, int]] = {}
         self.postponed: dict[int, None] = {}
+        self.reviewed = dict.fromkeys(space.blocks)
 
     def add(self, known: Known) -> None:
         """A data node."""
@@ -154,6 +156,7 @@ class BlockMap:
 
     def review(self, number: int) -> None:
         """Look at how a block stands, and put it into the queue where it belongs."""
+        self.reviewed[number] = None
         block = self.space.blocks.get(number)
         if block is None or not block.whole:
             return self.leave(number)

@@ -32,6 +32,7 @@ class NameNode(Serving):
         """At the beginning it knows the first files and where they are."""
         super().begin()
         self.active, self.liveness, self.safe_mode = self.index_of() == 0, {}, False
+        self._reviewed_in = None  # the last event that left the invariant on racks something to look at
         self._know(located=True)
         for id in self.roster["data_node"]:
             known = self._meet(id)
@@ -67,6 +68,7 @@ class NameNode(Serving):
         """Look for silent nodes."""
         super().on_start()
         self.lacks("rack_rule_forgotten")  # the blocks that are there were placed without it
+        self._reviewed_in = self.cluster.event
         self._arm()
         self._watch()
 
@@ -126,6 +128,8 @@ class NameNode(Serving):
             self.liveness = told
         self.blocks = len(self.space.blocks)
         self.under_replicated, self.lost, self.replicating = self.map.counts()
+        if self.map.reviewed:
+            self._reviewed_in = self.cluster.event
         more = self.map.trimmed - getattr(self, "trimmed", 0)
         if more > 0:
             count(self, "trimmed", more)

@@ -30,17 +30,20 @@ def nothing_acknowledged_is_lost(world):
     return None
 
 
-@always(N_("Pipeline acknowledgement: acknowledged data is stored on every node of its pipeline."), watch=("operations",), ended=True)
+@always(N_("Pipeline acknowledgement: acknowledged data is stored on every node of its pipeline."), watch=("_wrote", "_news"))
 def acknowledged_is_stored(world):
-    """Or on as many others."""
-    found, operation = told(world), world.operation
-    if operation is None or operation.outcome != "ok" or operation.f not in ("create", "write", "append") or found.doubtful[operation.key]:
-        return None
-    for block, mb, nodes in world.node._wrote:
-        copies = found.copies(block, mb) + found.harm[block]
+    """When the client has the acknowledgement of a block's last packet. What becomes of the replicas later is a matter of durability."""
+    stored, node = past(world).stored, world.node
+    if node.role == "data_node":
+        for verb, replica in node._news[1]:
+            if verb == "stored" and replica.whole:
+                stored.setdefault(replica.block, set()).add(node.id)
+    elif node._wrote:
+        block, _mb, nodes = node._wrote[-1]
+        copies = len(stored.get(block, set()).intersection(nodes))
         if copies < len(nodes):
             return Breach(N_("block {block} was acknowledged to {client}; replicas reported: {count}, stored: {copies}"),
-                          client=world.node.id, block=block, count=len(nodes), copies=copies)
+                          client=node.id, block=block, count=len(nodes), copies=copies)
     return None
 
 
@@ -69,15 +72,17 @@ def damage_does_not_spread(world):
     return None
 
 
-@always(N_("Rack awareness: once placed, a block's replicas span at least two racks."), watch=("under_replicated", "replicating", "blocks", "safe_mode"))
+@always(N_("Rack awareness: once placed, a block's replicas span at least two racks."),
+        watch=("under_replicated", "replicating", "blocks", "safe_mode", "_reviewed_in"))
 def rack_rule(world):
-    """Settled: the name node wants nothing about it done. Looked at where blocks are few."""
+    """Settled: the name node wants nothing about it done. A block is looked at whenever the name node has reviewed it."""
     node = world.node
-    if node.role != "name_node" or not node.active or node.safe_mode or not past(world).first.shown or world.options.racks < 2:
+    if node.role != "name_node" or not node.active or node.safe_mode or world.options.racks < 2:
         return None
     racks = past(world).racks()
-    for number, block in node.space.blocks.items():
-        rack = None
+    reviewed, node.map.reviewed = node.map.reviewed, {}
+    for number in filter(node.space.blocks.__contains__, reviewed):
+        block, rack = node.space.blocks[number], None
         for nth in block.places:
             if rack is None:
                 rack = racks[nth]
@@ -111,10 +116,14 @@ def _logged(world, keeper, client: str, request: int) -> bool:
     return any(edit.client == client and edit.request == request for edit in reversed(log[:disk.get("txid", 0)]))
 
 
-@always(N_("Single writer: only one NameNode at a time writes the edit log."), watch=("committed",))
+@always(N_("Single writer: only one NameNode at a time writes the edit log."), watch=("committed", "wrote"))
 def one_log(world):
-    """What one has written, and counts as safe, no other one has written otherwise."""
+    """No journal node goes back to an older writer. What one has written, and counts as safe, no other one has written otherwise."""
     node, found = world.node, past(world)
+    if node.role == "journal_node":
+        newest = found.writers[node.id] = max(found.writers.get(node.id, 0), world.disk(node.id).get("wrote", 0))
+        if node.txid and node.wrote < newest:
+            return Breach(N_("{node} accepted edits from epoch {old} after edits from epoch {new}"), node=node.id, old=node.wrote, new=newest)
     if node.role != "name_node":
         return None
     log, looked = found.log, found.looked.get(node.id, 0)
