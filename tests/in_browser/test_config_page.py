@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 from tests.front.editor_page import drop
 from tests.in_browser.pyodide import bundle
 from tests.studies.edit.comparing import SHOP, write_log
+from tests.studies.edit.patch_downloads import apply_patch
 
 pytestmark = pytest.mark.proof
 
@@ -54,6 +55,18 @@ def test_manifests_get_their_reader_and_a_propagation_time_can_be_stated(reader)
     reader.get_by_label("Endpoint propagation").fill("20")
     reader.get_by_role("button", name="Update").click()
     expect(reader.locator(VERDICT)).to_contain_text("Stated: an endpoint propagation", timeout=COMPUTED_MS)
+
+
+def test_the_patch_has_the_files_own_encoding(reader, tmp_path):
+    content = f"# 商店\n{SHOP}".encode("gb18030")
+    reader.goto("editor.html")
+    expect(reader.locator(".config-start")).to_be_visible()
+    drop(reader, {"shop.conf": content})
+    add_line(reader, "商店", "上海")
+    with reader.expect_download(timeout=COMPUTED_MS) as download:
+        reader.get_by_role("button", name="Download patch").click()
+    patched = apply_patch(download.value.path().read_bytes(), {"shop.conf": content}, tmp_path)
+    assert patched == {"shop.conf": f"# 商店 上海\n{SHOP}".encode("gb18030")}
 
 
 def test_a_dropped_file_and_log_get_a_verdict_and_are_sent_nowhere(reader, site_folder):
