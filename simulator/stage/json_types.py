@@ -17,6 +17,7 @@ class StageSummary(RunSummary, total=False):
 
     timeline: "Timeline"  # only stored; earlier releases stored none
     change: Mapping[str, object]  # only stored, and only for a branch: the effect of its action
+    changes: Mapping[str, object]  # the lines to change in a proxy's configuration
     recording: Mapping[str, object]  # how a replayed log was read
     warnings: list[str]
 

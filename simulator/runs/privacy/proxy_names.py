@@ -37,5 +37,5 @@ def keep_names(item: Item, who: Who) -> Item:
     if hides_names(item, who):
         return item
     named = copy(item)
-    vars(named)[_KEEPS_NAMES] = True
+    setattr(named, _KEEPS_NAMES, True)
     return named
