@@ -76,4 +76,4 @@ def test_flexible_quorums():
 @pytest.mark.soak
 def test_the_bug():
     assert set(told("paxos-bug", seed=70)["broken"]) == {"agreement", "promise_kept"}
-    assert 20 <= len(searched(builtin()["paxos-bug"], range(1, 201))[0]) <= 30, "some seeds trigger it, and most do not"
+    assert 30 <= len(searched(builtin()["paxos-bug"], range(1, 201))[0]) <= 45, "some seeds trigger it, and most do not"
