@@ -3,7 +3,7 @@
 import pytest
 
 from tests.proof import fixed_soak_seeds, proof_seeds, soak_seeds
-from tests.systems.architecture.bug_diagrams import OF_FUNCTIONS, RESTING, two_functions
+from tests.systems.architecture.bug_diagrams import DEFENDED, OF_FUNCTIONS, RESTING, two_functions
 from tests.systems.architecture.diagrams import ROUGH, answered, built, clients, go, link, shop
 
 pytestmark = pytest.mark.slow
@@ -99,3 +99,10 @@ def test_lost_compensation_is_resent_after_a_crash(threads):
         (3, "restart", "orders-0"),
     )
     assert (answered(run, "payment"), run.cluster.telling.breaches) == (2, {})
+
+
+def test_repeated_violations_leave_room_for_those_of_other_invariants():
+    """The kernel's table is emptied only when it pauses, and a full table drops violations."""
+    run = go(built(shop("believes_all", threats=DEFENDED), 1, 10), 10)
+    assert list(run.cluster.telling.breaches) == ["nothing_false"] and run.state.threats["accepted"].sum() > 1
+    assert (run.state.violations["time"] > 0).sum() == 1
