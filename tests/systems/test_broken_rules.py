@@ -49,7 +49,13 @@ def test_every_failing_run_reports_an_invariant_that_names_the_bugs_rule(system)
 
 
 @pytest.mark.parametrize(
-    ("name", "count"), [("paxos-accepts_below_promise", 20), ("multi_paxos-skips_gaps", 8), ("edge-drops_silently-at_least_once", 10)]
+    ("name", "count"),
+    [
+        ("paxos-accepts_below_promise", 20),
+        ("multi_paxos-skips_gaps", 8),
+        ("edge-drops_silently-at_least_once", 10),
+        ("sharded_files-acknowledges_before_storing", 15),
+    ],
 )
 def test_an_invariant_reports_exactly_the_runs_in_which_its_rule_was_omitted(name, count):
     """These bugs take effect only by violating the rule, and the engine notes whenever a bug takes effect."""
@@ -72,13 +78,15 @@ def test_raft_reports_a_write_that_is_applied_twice_in_a_row():
 def test_raft_reports_a_commit_that_follows_the_election_of_a_leader_without_it():
     bench = Bench(faulty="counts_itself_twice")
     bench.run(1000)
+    leader = next(server for server in bench.servers if server.standing == "leader")
     follower = next(server for server in bench.servers if server.standing == "follower")
     bench.act("isolate", follower.id)
     bench.run(1000)
     assert (follower.standing, bench.cluster.telling.breaches) == ("leader", {})
     bench.act("write", "client-0", key="x", value="1")
     bench.run(2000)
-    assert set(bench.cluster.telling.breaches) == {"leader_completeness", "no_acknowledged_write_lost"}
+    noticed_at = {key: row["node"] for key, row in bench.cluster.telling.breaches.items()}
+    assert noticed_at == {"leader_completeness": leader.id, "no_acknowledged_write_lost": "client-0"}
 
 
 @pytest.mark.parametrize("name", ["decision_is_not_forced", "majority_is_enough"])
@@ -87,6 +95,20 @@ def test_a_commit_counts_when_the_coordinator_announces_it(name):
     setup = setups()[f"two_phase_commit-{name}"]
     found = [cluster.telling.breaches.get(setup.invariant) for cluster in runs(setup.name, 5).values()]
     assert {row["node"] for row in found if row} == {"coordinator-0"}
+
+
+def test_a_fault_elsewhere_does_not_excuse_a_missing_read_repair():
+    config = {"replication": {"name": "dynamo", "r": 3, "w": 1, "anti_entropy_s": None}, "keys": 12, "write_until_s": 0.5, "think_ms": 10}
+    faults = [(0, "cut", "client-0->client-1"), (0, "crash", "replica-0"), (600, "restart", "replica-0")]
+    scenario = custom("replicated_store", config, 2, faults)
+    clusters = {bug: finished(scenario(bug, 1), 1) for bug in ("none", "read_repair_is_missing")}
+    assert reporting(clusters, "read_repair_mends") == {"read_repair_is_missing"}
+
+
+def test_the_log_reports_a_lost_record_whose_acknowledgement_follows_the_election():
+    clusters = runs("replicated_log-isr_used_before_it_is_stored", 3).values()
+    found = [cluster.telling.breaches.get("acknowledged_records_stay") for cluster in clusters]
+    assert any(row["node"].startswith("producer") for row in found if row)
 
 
 def test_three_phase_commit_does_not_claim_to_check_unilateral_decisions():
