@@ -140,8 +140,12 @@ def _measure_service_rate(result: Result, found: Growth) -> float:
 
 def name_extra_attempts(result: Result) -> str:
     """The checker's sentence about an overload, if retries or hedged requests are enough to explain it; otherwise empty."""
-    attempts = _extra_attempts(result) if result.summary.get("stable") is False else ""
-    if not attempts:
+    if result.summary.get("stable") is not False:
+        return ""
+    from simulator.judges.stability import OVERLOAD  # loads NumPy, which the report of a protocol does not need
+
+    attempts = _extra_attempts(result)
+    if not attempts or result.summary.get("stability_template") != OVERLOAD:
         return ""
     hedged = N_("Unstable: with its retries and hedged requests, the load exceeds what the servers can handle.")
     retried = N_("Unstable: with its retries, the load exceeds what the servers can handle.")
