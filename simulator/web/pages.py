@@ -99,6 +99,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.cache import add_never_cache_headers
 from django.views.decorators.cache import never_cache
 
 from simulator.custom_systems import folder
@@ -113,6 +114,7 @@ from simulator.stage.page_data import description, stage_data
 from simulator.stage.proposed_lanes import LANES_AT_MOST
 from simulator.stage.system_modules import system_file
 from simulator.runs.models import Comparison, Scenario
+from simulator.runs.my_work.grouping import DIAGRAMS
 from simulator.runs.my_work.listing import mark_opened
 from simulator.stage.systems import strategy_titles
 from simulator.rendering.told import told_each
@@ -204,7 +206,11 @@ def _started(request: HttpRequest, row: Scenario, who):
 def run(request: HttpRequest, id):
     """The stage with one lane."""
     who = remembered(request)
-    return _stage(request, who, [lookup.run(id, who)], None)
+    found = lookup.run(id, who)
+    answer = _stage(request, who, [found], None)
+    if found.document["system"] == DIAGRAMS:
+        add_never_cache_headers(answer)  # Back would show an older diagram as saved
+    return answer
 
 
 @page("GET")

@@ -189,3 +189,10 @@ def test_the_effect_of_an_edit_covers_no_part_of_the_canvas(page):
     edited(page, page.get_by_role("button", name="Increase: Instances").click)
     effect, canvas = page.get_by_role("group", name="Effect of the edit").bounding_box(), page.get_by_role("application").bounding_box()
     assert effect["y"] >= canvas["y"] + canvas["height"]
+
+
+def test_a_diagram_is_saved_as_a_scenario(page):
+    start_shop(page)
+    page.get_by_role("button", name="Save as scenario…").click()
+    page.get_by_role("dialog").get_by_role("button", name="Save", exact=True).click()
+    page.wait_for_url("**/scenarios/*/")

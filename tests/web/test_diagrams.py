@@ -115,6 +115,7 @@ def test_a_shared_run_shows_what_was_drawn_with_it_and_no_later_edit(visitor, cl
     tab = Tab(visitor)
     run = tab.edit("api", loose=(QUEUE,))
     visitor.patch(f"/api/runs/{run['id']}/", {"visibility": "unlisted"}, content_type=JSON)
+    tab.save(drawn("api", loose=(QUEUE | {"name": "secret"},)), run)
     tab.save(drawn("secret"))
     reader = Tab(client_of(person()), run["url"])
     assert reader.saved["document"] == drawn("api", loose=(QUEUE,))
@@ -192,3 +193,20 @@ def test_runs_have_the_same_name_only_if_they_have_the_same_setup(visitor):
     [section] = rows(visitor, open=rows(visitor)[0].key)[0].details.sections
     names = [line.entry.name for line in section.lines]
     assert len(set(names)) == len(changes) + 1 and names[-1] == names[-2]
+
+
+def test_the_saved_scenario_keeps_the_faults_of_the_canvas(visitor):
+    tab = Tab(visitor)
+    branch = crash(visitor, tab.edit("api"), "api-0", at_s=1)
+    tab.save(drawn("api"), branch)
+    post(visitor, "scenarios", {"document": drawn("api") | {"actions": branch["journal"]}}, branch["url"])
+    assert tab.save(drawn("api") | {"positions": {"api": [5, 5]}}, branch).status_code == 200
+    stored = Scenario.objects.get().document
+    assert stored["positions"] == {"api": [5, 5]} and [action["kind"] for action in stored["actions"]] == ["crash"]
+
+
+def test_diagrams_count_against_the_quota(visitor, settings):
+    settings.DISTVIZ_QUOTA_MB = 1e-5
+    first = Tab(visitor)
+    assert first.save(drawn("api")).status_code == first.save(drawn("cart")).status_code == 200
+    assert Tab(visitor).save(drawn("api")).status_code == 413

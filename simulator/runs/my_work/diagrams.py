@@ -19,6 +19,7 @@ from simulator.runs.my_work.grouping import file_diagram, item_of
 from simulator.runs.my_work.models import Diagram, DiagramVersion
 from simulator.runs.my_work.setups import get_setup
 from simulator.runs.owners.owned import Visibility
+from simulator.runs.owners.quota import needs_quota
 from simulator.runs.revisions import FIELD, revision_of
 from simulator.runs.runs.layout import set_layout
 from simulator.runs.shelf import change_scenario
@@ -111,6 +112,7 @@ def _lock_or_begin(key: UUID, origin: Run | None, who: Who) -> Diagram:
         diagram = Diagram.objects.select_for_update().get(pk=found.pk)
     if diagram:
         return diagram
+    needs_quota(who)
     diagram = Diagram.objects.create(pk=key, document={}, run=origin, **who.marks())
     if origin:
         diagram.versions.create(run=origin)
@@ -120,7 +122,10 @@ def _lock_or_begin(key: UUID, origin: Run | None, who: Who) -> Diagram:
 
 
 def _adopt_run(diagram: Diagram, run: Run, who: Who) -> None:
-    diagram.versions.filter(run=run).update(document=diagram.document)
+    version = diagram.versions.filter(run=run)
+    if run.visibility != Visibility.PRIVATE:  # its readers must not see what was drawn after it was shared
+        version = version.filter(document__isnull=True)
+    version.update(document=diagram.document)
     if not who.made(run):
         return
     names = {part["name"] for part in run.document["config"]["parts"]}
@@ -137,5 +142,6 @@ def _update_scenario(diagram: Diagram, run: Run, who: Who) -> None:
     if scenario is None or scenario.visibility != Visibility.PRIVATE:
         return
     texts = {name: value for name, value in scenario.document.items() if name in ("title", "text") or name not in bare(scenario.document)}
+    document = bare(run.document) | {name: get_setup(run)[name] for name in ("actions", "seed")} | texts
     with suppress(Mistake):  # My work then shows that the two differ
-        diagram.link(change_scenario(scenario, who, bare(run.document) | texts, revision=diagram.scenario_revision))
+        diagram.link(change_scenario(scenario, who, document, revision=diagram.scenario_revision))

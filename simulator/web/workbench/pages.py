@@ -6,6 +6,7 @@ from django.contrib.auth.views import redirect_to_login
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
 
 from simulator.runs.access import can_see, mine
 from simulator.runs.my_work.models import Diagram
@@ -20,6 +21,7 @@ from simulator.web.workbench.diagrams import describe_saved
 SYSTEM = "architecture"
 
 
+@never_cache  # Back would show an older diagram as saved
 @page("GET")
 def draw(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
     """An empty canvas, or the latest version of a saved diagram. The browser starts a run as soon as that has a request path."""

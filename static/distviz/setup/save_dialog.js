@@ -38,7 +38,7 @@ export function SaveDialog({ url, document, isCopy, saved, close, fail }) {
           return window.confirm(error.message) && post("?confirm=true");
         });
         if (!made) return;
-        saved();
+        saved?.();
         window.location.assign(made.url ?? `/scenarios/${made.key}/`);
       } catch (error) {
         if (error.field === undefined) throw error;

@@ -175,7 +175,6 @@ function Files({ workbench }) {
       html`<${SaveDialog}
         url="/api/scenarios/"
         document=${document}
-        scenario=${{ title: document.title, text: workbench.desk.scenario?.text }}
         close=${() => setSaving(false)}
         fail=${(error) => workbench.desk.toast(error.message, { bad: true })}
       />`
