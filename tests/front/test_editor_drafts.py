@@ -163,11 +163,14 @@ def test_revert_can_be_undone_after_a_reload(page, site):
     editor.start(FILES | {"access.log": LOG})
     editor.append("# mine")
     editor.press("Revert")
-    editor.wait_until_saved("Edit reverted")
+    editor.append("# later")
+    editor.wait_until_saved("# later")
     page.reload()
     editor.answer("open")
+    assert editor.answer_edit() == FILES | {"nginx.conf": MAIN + "# later"}
+    page.locator(".cm-content").press("Control+z")
     assert editor.answer_edit() == FILES
-    editor.press("Undo")
+    page.locator(".cm-content").press("Control+z")
     assert editor.answer_edit() == FILES | {"nginx.conf": MAIN + "# mine"}
     expect(page.get_by_role("tab", name="access.log")).to_be_visible()
 

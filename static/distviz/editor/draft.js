@@ -66,12 +66,12 @@ export class Draft {
   }
 
   /**
-   * The DRAFT with its latest steps other than typing, so that Revert can be undone after a reload.
-   * They leave out the log, which would be written again with every keystroke.
+   * The DRAFT with its latest steps, so that Revert can be undone after a reload. All typing between
+   * two other steps becomes one. They leave out the log, which would be written with every keystroke.
    */
   getStored() {
     const past = this.#past
-      .filter(({ label }) => label)
+      .filter(({ label }, index, steps) => label || steps[index - 1]?.label)
       .slice(-MAX_STORED_STEPS)
       .map((step) => ({ ...step, state: { ...step.state, log: null } }));
     return { ...this.state.peek(), past };
