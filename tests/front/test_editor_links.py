@@ -135,6 +135,7 @@ def test_the_reader_gets_the_senders_verdict(form):
 
 def test_files_without_a_secret_stay_as_they_are():
     others = [MANIFESTS + f"---\n{yaml.safe_dump(CONFIG_MAP)}", 'add_header CSP "img-src data:";', "services:\n  data:\n    url: a\n"]
+    others.append("""location / {\n  return 200 '{"kind":"ok","data":[]}';\n}\n""")
     route = "kind: Gateway\nspec:\n  certificateRefs:\n  - kind: Secret\n    name: tls\n  port: 443\n"
     assert [shared["base"]["a.yaml"] for shared in share([describe(text, text) for text in [*others, route]])] == [*others, route]
 

@@ -8,7 +8,7 @@ import { readOutline } from "./yaml_outline.js";
 const SECRET_KIND = /\bkind[\\"'\s]*:[\\"'\s]*(?:[&!]\S+\s+)?Secret(?:List)?\b/i;
 const VALUES_KEY = /\b(?:data|stringData|secretGenerator)[\\"' \t]*:/;
 const MANIFEST_KEY =
-  /\b(?:apiVersion["' \t]*:["' \t]*v1|(?:kind|stringData|secretGenerator)["' \t]*:)/;
+  /^[ \t{["'#-]*(?:apiVersion["' \t]*:["' \t]*v1|(?:kind|stringData|secretGenerator)["' \t]*:)/m;
 const COMMENT_LINE = /^[ \t]*#.*$/gm;
 const HOLDERS = ["data", "stringData", "secretGenerator", "items", "objects"];
 const IDENTITY = /^\/(?:apiVersion|kind|type|immutable|metadata\/(?:name|namespace))$/;
