@@ -30,14 +30,20 @@ export async function retryUntilReached(request, signal) {
   }
 }
 
-/** Calls `refresh()` every second while `isGoing()`. Rejects with a final Refusal. */
+/**
+ * Calls `refresh()` every second while `isGoing()`, and less often while it is refused.
+ * Rejects with a final Refusal.
+ */
 export async function poll(isGoing, refresh) {
+  let wait_ms = POLL_MS;
   while (isGoing()) {
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await new Promise((resolve) => setTimeout(resolve, wait_ms));
     try {
       await retryUntilReached(() => isGoing() && !document.hidden && refresh());
+      wait_ms = POLL_MS;
     } catch (error) {
       if (isFinal(error)) throw error;
+      wait_ms = Math.min(LONGEST_WAIT_MS, 2 * wait_ms);
     }
   }
 }
