@@ -183,11 +183,12 @@ export function comparisonStatus(lanes, t_ns, desk) {
   };
 }
 
-/** [{level, label, problem: their worst, unless it is `shared`, lanes}], worst first. */
+/** [{level, label, problem, lanes}], worst first. `problem`: their worst that is not `shared`. */
 function groupLanes(lanes, states, shared) {
   const groups = new Map();
   for (const [index, { level, label, problems }] of states.entries()) {
-    const problem = shared.includes(problems[0]) ? undefined : problems[0];
+    // A lesser problem would not explain a failure.
+    const problem = problems.find((fact) => level > DEGRADED || !shared.includes(fact));
     const key = JSON.stringify([level, label, problem]);
     if (!groups.has(key)) groups.set(key, { level, label, problem, lanes: [] });
     groups.get(key).lanes.push(lanes[index]);
@@ -195,8 +196,8 @@ function groupLanes(lanes, states, shared) {
   return [...groups.values()].sort((a, b) => b.level - a.level || !a.problem - !b.problem);
 }
 
-function describeGroup({ label, problem, lanes }) {
+function describeGroup({ level, label, problem, lanes }) {
   const values = { label, lanes: quoted(lanes), facts: problem };
   if (problem) return t("{label} in {lanes}: {facts}.", values);
-  return t("{label} in {lanes}.", values);
+  return level === HEALTHY ? t("{label} in {lanes}.", values) : t("Not in {lanes}.", values);
 }
