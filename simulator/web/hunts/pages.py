@@ -9,6 +9,7 @@ hunt_new.html       GET /hunts/new/?scenario=<key>[&faulty=<twin>] or ?hunt=<uui
     choices     where nothing is named: the scenarios of systems that promise something; see catalogue.py
     form        FORM (form.py) | null
     POST        starts it and redirects to its page; shown again, with `refused`, where something is wrong
+    edited      the JSON of the setup form's unsaved document, or "". A POST of only that `document` shows the form for it
 
 hunt.html           GET /hunts/<uuid>/           everything written by the server; the script fetches it again while it goes on
     hunt        HUNT (presentation.py)
@@ -26,6 +27,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from simulator.rendering.told import in_language
 from simulator.runs import Mistake, access
 from simulator.runs.access import Who
 from simulator.runs.hunts.creation import create_hunt, proposed_hunt
@@ -35,6 +37,7 @@ from simulator.runs.runs.creation import create_run
 from simulator.runs.models import Hunt, Scenario
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.grouping import join
+from simulator.scenarios.document import parse
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.hunts import presentation as hunt_presentation
@@ -70,11 +73,12 @@ def new(request: HttpRequest):
     if row is None and before is None:
         offered = choices(who, "hunt-new", lambda system: system["properties"])
         return render(request, "hunt_new.html", {"scenario": None, "form": None, "choices": offered, "page_data": data_of(request)})
-    document = redacted_document(before or row, who)
+    edited = request.POST.get("document", "")
+    document = parse(edited).document() if edited else redacted_document(before or row, who)
     system = shown.system(document["system"])
     proposal = proposed_hunt(document, before, request.GET.get("faulty"))
     values, refused = None, ""
-    if request.method == "POST":
+    if request.method == "POST" and set(request.POST) - {"csrfmiddlewaretoken"} != {"document"}:
         if not who.may_create:
             return redirect_to_login(request.get_full_path())
         try:
@@ -88,7 +92,7 @@ def new(request: HttpRequest):
     form["secret"] = _is_hidden(proposal["config"], row, who)
     card = shown.card(row, who) if row else None
     return render(request, "hunt_new.html", {
-        "scenario": card, "title": card["title"] if card else hunt_presentation.hunt(before, who)["title"], "system": system,
+        "scenario": card, "title": in_language(document["title"]), "system": system, "edited": edited,
         "form": form, "refused": refused, "page_data": data_of(request),
     }, status=400 if refused else 200)
 

@@ -145,9 +145,9 @@ function Section({ form, schema, title, keys, about = "" }) {
 }
 
 /** What the server is asked: the scenario (the document where it was changed), the axes, the seeds; or the sizing. */
-export function asked({ kind, axes, others, seeds, probe_seeds, first_seed, warm_up, sizing, duration_s, ...rest }, { system, scenario, document: saved }) {
+export function asked({ kind, axes, others, seeds, probe_seeds, first_seed, warm_up, sizing, duration_s, ...rest }, { system, scenario, document: saved, handed }) {
   const known = whole(scenario?.document ?? saved, system);
-  const document = { ...rest, duration_s: known.duration_s };
+  const document = { ...rest, duration_s: (handed ?? known).duration_s }; // its actions and warm-up fit that one
   const fields = axisFields(system, document);
   const wanted = (kind === "sizing" ? axes.slice(0, 1) : axes).map((axis) => ({ path: axis.path, values: valuesOf(axis, fields.find(({ path }) => path === axis.path)) }));
   return {
@@ -215,11 +215,12 @@ function firstAxes(fields, { config }, { system: { schema }, before, proposal, r
 export function start(root, data) {
   const place = root.querySelector("#form");
   if (!place) return; // no scenario chosen yet: the page is a list of links
-  const document = whole(findHandover()?.document ?? data.document, data.system);
+  const handed = findHandover()?.document;
+  const document = whole(handed ?? data.document, data.system);
   const form = new FormState({
     root: data.system.schema, document: offered(document, data), recordings: data.recordings,
     check: (now) => check(now, data), base: { config: document.config },
   });
   place.replaceChildren();
-  render(html`<${NewExperiment} data=${data} form=${form} />`, place);
+  render(html`<${NewExperiment} data=${{ ...data, handed }} form=${form} />`, place);
 }

@@ -86,6 +86,16 @@ export async function saveOver(seen, body, save) {
   }
 }
 
+/** Goes to the page with which the server responds to a POST of `fields`. */
+export function openWithPost(action, fields) {
+  const form = Object.assign(document.createElement("form"), { action, method: "post", hidden: true });
+  for (const [name, value] of Object.entries({ ...fields, csrfmiddlewaretoken: csrf() })) {
+    form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
+  }
+  document.body.append(form);
+  form.submit();
+}
+
 /** Posts a form with files; `progress(share)` is called as it goes up. */
 export function upload(url, form, { signal, progress = () => {} } = {}) {
   return new Promise((done, failed) => {

@@ -3,7 +3,7 @@
 import { effect, html, render, signal, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { visit } from "../lib/visit.js";
-import { ask } from "../lib/rest.js";
+import { ask, openWithPost } from "../lib/rest.js";
 import { laid, same } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
 import { useAttempt } from "../controls/submit.js";
@@ -66,6 +66,12 @@ function deeds({ data, form, tools }) {
     compare: () => ready(t("Opening the comparison"), async () => window.location.assign(handTo(scenario.compare_url, form, data))),
     experiment: () => ready(t("Opening the experiment"), async () => window.location.assign(handTo(scenario.experiment_url, form, data))),
     size: () => ready(t("Opening the experiment"), async () => window.location.assign(handTo(`${scenario.experiment_url}&kind=sizing`, form, data))),
+    hunt: () => ready(t("Opening the hunt"), async ({ signal }) => {
+      const { document } = await describeSource(form, data);
+      if (!document) return window.location.assign(scenario.hunt_url);
+      await ask("POST", urls.check, { document }, { signal }); // an error belongs at its field, not on the next page
+      openWithPost(scenario.hunt_url, { document: JSON.stringify(document) });
+    }),
     keep: () => ready(t("Saving"), async ({ signal }) => {
       const edit = { edited: form.document.value, base: form.base.value, revision: form.revision.value };
       const saved = await saveOwn(edit, data, signal);
@@ -128,19 +134,13 @@ function Buttons({ data, form, does, tools, save }) {
     ${data.scenario.compare_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.compare}>${t("Compare…")}</button>`}
     ${data.scenario.experiment_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.experiment} title=${t("Compare many configurations over many seeds, with confidence intervals")}>${t("Experiment…")}</button>`}
     ${data.scenario.experiment_url && !data.system.studied?.length && html`<button type="button" class="button" disabled=${!may} onClick=${does.size} title=${t("How many servers are needed?")}>${t("Sizing…")}</button>`}
-    ${data.scenario.hunt_url && html`<a class="button" href=${huntOf(data, form)} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</a>`}
+    ${data.scenario.hunt_url && html`<button type="button" class="button" disabled=${!may} onClick=${does.hunt} title=${t("Run this scenario with many seeds and random faults to find an invariant violation")}>${t("Hunt…")}</button>`}
     ${isOwn(data.scenario) && html`<button type="button" class="button" disabled=${isSaved(form)} onClick=${does.keep}>${t("Save")}</button>`}
     ${data.urls.scenarios && html`<button type="button" class="button" disabled=${!may} onClick=${save}>${t("Save as scenario…")}</button>`}
     <button type="button" class="button quiet" onClick=${() => download(`${data.scenario.key}.json`, submitted(form, data))}>${t("Download JSON")}</button>
     <label class="button quiet">${t("Upload JSON")}<input class="visually-hidden" type="file" accept=".json,application/json" onChange=${pick} /></label>
     ${!may && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname)}">${t("Sign in to run and save")}</a>`}
   </div>`;
-}
-
-/** Where a hunt for the bug that is chosen here begins. */
-function huntOf({ scenario }, form) {
-  const { faulty = "none" } = form.document.value.config;
-  return faulty === (form.base.value.config.faulty ?? "none") ? scenario.hunt_url : `${scenario.hunt_url}&faulty=${encodeURIComponent(faulty)}`;
 }
 
 /** Takes over what was typed under "Edit the lanes…". */
@@ -153,7 +153,8 @@ function takeEditedLanes(form) {
 
 /** The document with which the form opens: the scenario's, or that of the run or comparison that the address names. */
 function findFirstDocument(stored, { edited, edited_lanes, system }) {
-  const document = edited ? withStoryOf(stored, whole(edited, system)) : stored;
+  const { compare, keep_beats, pools } = stored; // no run has these, which is not the user's change
+  const document = edited ? withStoryOf(stored, whole({ compare, keep_beats, pools, ...edited }, system)) : stored;
   return edited_lanes ? withLanes(document, edited_lanes) : document;
 }
 
