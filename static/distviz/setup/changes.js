@@ -12,17 +12,38 @@ import { focusField } from "../controls/fields.js";
 /** What is told of a scenario beside its set-up. */
 const WORDS = { title: t("Title"), summary: t("One-line summary"), text: t("Text"), watch_for: t("What to look for") };
 
-/** Where the document `now` differs from the one `before`: [{path, titles, before, after, node}]. */
+/** The fields that the list has its own words for, in its order. */
+const DESCRIBED = [...Object.keys(WORDS), "beats", ...Object.keys(FRAME), "objective", "config", "actions", "compare", "compare_by_default"];
+const TITLES = { ...WORDS, objective: t("SLO"), actions: t("Actions"), concepts: t("Concepts"), compare: t("Lanes") };
+
+/** Where the document `now` differs from the one `before`, in any field: [{path, titles, before, after, node}]. */
 export function differences(before, now, system) {
-  const frame = Object.entries(FRAME).filter(([key]) => !same(before[key], now[key])).map(([key, node]) => ({ path: key, titles: [node.title], node, before: before[key], after: now[key] }));
-  const actions = same(before.actions, now.actions) ? [] : [{ path: "actions", titles: [t("Actions")], before: before.actions, after: now.actions }];
-  const promised = same(before.objective, now.objective) ? [] : [{ path: "objective", titles: [t("SLO")], before: before.objective, after: now.objective }];
-  const words = Object.entries(WORDS).filter(([key]) => !same(before[key], now[key])).map(([key, title]) => ({ path: key, titles: [title], before: before[key], after: now[key] }));
-  const lanes = same(savedLanes(before), savedLanes(now)) ? [] : [{ path: "lanes", titles: [t("Lanes")], before: savedLanes(before), after: savedLanes(now) }];
-  return [...words, ...toldOtherwise(before.beats ?? [], now.beats ?? []), ...frame, ...promised, ...changes(system.schema, system.schema, before.config, now.config, "config"), ...actions, ...lanes];
+  const keys = new Set([...DESCRIBED, ...Object.keys(before), ...Object.keys(now)]);
+  const lanes = { path: "lanes", titles: [t("Lanes")], before: savedLanes(before), after: savedLanes(now) };
+  const haveOtherLanes = !same(lanes.before, lanes.after);
+  return [...keys].flatMap((key) => {
+    const change = { path: key, titles: [FRAME[key]?.title ?? TITLES[key] ?? key], node: FRAME[key], before: before[key] ?? null, after: now[key] ?? null };
+    if (haveOtherLanes && key === "compare") return [lanes];
+    if (same(change.before, change.after) || (haveOtherLanes && key === "compare_by_default")) return [];
+    if (key === "config") return changes(system.schema, system.schema, before.config, now.config, "config");
+    if (key in WORDS || key in FRAME || key === "objective" || key === "actions") return [change];
+    const story = key === "beats" ? toldOtherwise(before.beats ?? [], now.beats ?? []) : [];
+    return story.length ? story : findInnermost(change);
+  });
+}
+
+/** The innermost values that differ, for a field that the list has no words for. They are shown as JSON. */
+function findInnermost({ path, titles, before, after }) {
+  if (same(before, after)) return [];
+  const isObject = (value) => typeof value === "object" && value !== null;
+  const isNested = (value) => isObject(value) && (!Array.isArray(value) || value.some(isObject));
+  if (!isNested(before) || !isNested(after)) return [{ path, titles, before, after, isJson: true }];
+  return Object.keys({ ...before, ...after }).flatMap((key) =>
+    findInnermost({ path: `${path}.${key}`, titles: [...titles, key], before: before[key] ?? null, after: after[key] ?? null }));
 }
 
 function told(change, system, value) {
+  if (change.isJson) return short(value === null ? null : JSON.stringify(value));
   if (change.path in WORDS || change.path.startsWith("beats.")) return short(value);
   if (change.path === "lanes") return short(value.map(({ title }) => title).join(t(", ")));
   if (change.path === "objective") return value ? sloText(value) : t("none");
