@@ -1,12 +1,14 @@
 // Reads the file that My work exports on an interactive site. It is untrusted input:
-// {format, exported, runs: [ENTRY], programs: [a draft of programs/drafts.js], progress: see
-// course/progress.js, unreadable: {storage key: text}}
+// {format, exported, runs: [ENTRY], diagrams?: [ENTRY], programs: [a draft of programs/drafts.js],
+// progress: see course/progress.js, unreadable: {storage key: text}}
 
 import { say } from "../controls/page_note.js";
 import { Refusal } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 
 export const FORMAT = "distviz-work/1";
+/** The `link` of an unfinished diagram is this and a UUID. */
+export const DIAGRAM = "diagram.";
 
 /** More than a browser's storage holds, also in UTF-16. */
 const MAX_BYTES = 32 * 1024 * 1024;
@@ -31,9 +33,12 @@ const TEXTS = {
  * and TEXTS, which may be empty.
  * `row` groups entries, `label` is the reader's title for the row, and `name` tells the entry from
  * the others in it. `is_derived`: it shows a cell of a stress test, not the reader's own setup.
+ * An unfinished diagram also has its `document` as drawn, and the link of its last `run` or null.
  */
 export function asEntry(value) {
-  if (typeof value?.link !== "string" || !LINK.test(value.link)) return null;
+  if (!isLink(value?.link)) return null;
+  const isDiagram = value.link.startsWith(DIAGRAM);
+  if (isDiagram && !isDrawable(value.document)) return null;
   const texts = Object.fromEntries(
     Object.entries(TEXTS).map(([name, length]) => [
       name,
@@ -46,8 +51,27 @@ export function asEntry(value) {
     title: texts.title || t("Untitled"),
     touched: asTime(value.touched),
     ...(value.is_derived === true && { is_derived: true }),
+    ...(isDiagram && { document: value.document, run: isLink(value.run) ? value.run : null }),
     link: value.link,
   };
+}
+
+function isLink(value) {
+  return typeof value === "string" && LINK.test(value);
+}
+
+/** Whether a canvas can show `document`. Any setting may be invalid. */
+function isDrawable(document) {
+  const isListWith = (list, key) =>
+    Array.isArray(list) && list.every((item) => typeof item?.[key] === "string");
+  const isPoint = (point) => listOf(point).length === 2 && point.every(Number.isFinite);
+  return (
+    typeof document?.title === "string" &&
+    isListWith(document.config?.parts, "name") &&
+    isListWith(document.config.parts, "kind") &&
+    isListWith(document.actions, "kind") &&
+    Object.values(objectOf(document.positions)).every(isPoint)
+  );
 }
 
 /** A time in ms that Date accepts. */
@@ -73,8 +97,8 @@ export function fullName({ label, title, name }) {
 }
 
 /**
- * Resolves to {runs: oldest first, programs, progress, notes: what cannot be read}, or to null if
- * `file` is of another kind. Throws Refusal.
+ * Resolves to {runs and diagrams: oldest first, programs, progress, notes: what cannot be read}, or
+ * to null if `file` is of another kind. Throws Refusal.
  */
 export async function readWork(file) {
   const text = file.size > MAX_BYTES ? "" : decoded(new Uint8Array(await file.arrayBuffer()));
@@ -87,20 +111,22 @@ export async function readWork(file) {
   }
   if (work.format !== FORMAT)
     throw new Refusal(t("{name} was exported by a newer version of distviz.", { name: file.name }));
-  const count = listOf(work.runs).length + listOf(work.programs).length;
+  const count = [work.runs, work.diagrams, work.programs].flatMap(listOf).length;
   if (!Array.isArray(work.runs) || count > MAX_ITEMS)
     throw new Refusal(t("{name} is incomplete or damaged. Export it again.", { name: file.name }));
-  const runs = work.runs
+  const entries = [...work.runs, ...listOf(work.diagrams)]
     .map(asEntry)
     .filter(Boolean)
     .sort((a, b) => a.touched - b.touched);
   const programs = listOf(work.programs).filter(isProgram);
   const damaged =
-    count - runs.length - programs.length + Object.keys(objectOf(work.unreadable)).length;
+    count - entries.length - programs.length + Object.keys(objectOf(work.unreadable)).length;
   const notes = damaged
     ? [t("Damaged entries that were not imported: {count}.", { count: damaged })]
     : [];
-  return { runs, programs, progress: asProgress(work.progress), notes };
+  const runs = entries.filter(({ document }) => !document);
+  const diagrams = entries.filter(({ document }) => document);
+  return { runs, diagrams, programs, progress: asProgress(work.progress), notes };
 }
 
 /** Shows the result of an import above the page. */

@@ -1,10 +1,10 @@
 // Imports the work that an interactive site exported into this server.
 // Repeating an interrupted import adds only what is missing.
 
-import { Refusal } from "../lib/rest.js";
+import { Refusal, ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { createRuns, postWithRetry } from "./linked_runs.js";
-import { fullName, notImported, readWork } from "./work_file.js";
+import { DIAGRAM, fullName, notImported, readWork } from "./work_file.js";
 
 /**
  * Resolves to [summary, notes], or to null if `file` is of another kind.
@@ -13,7 +13,7 @@ import { fullName, notImported, readWork } from "./work_file.js";
 export async function importWork(file, onStatus) {
   const work = await readWork(file);
   if (!work) return null;
-  const { runs, programs, progress, notes } = work;
+  const { runs, diagrams, programs, progress, notes } = work;
   const attempt = (name, request) =>
     request.catch((error) => {
       if (!(error instanceof Refusal) || error.status === 0) throw error;
@@ -33,6 +33,8 @@ export async function importWork(file, onStatus) {
     if (made) count += 1;
     if (made?.notice) notes.push(`${fullName(entry)}: ${made.notice}`);
   }
+  for (const entry of diagrams)
+    if (await attempt(fullName(entry), createDiagram(entry, onStatus))) count += 1;
   const post = (name, path, body) =>
     attempt(name, postWithRetry(`/api/course/${path}/`, body, onStatus));
   let steps = 0;
@@ -62,11 +64,25 @@ export async function importWork(file, onStatus) {
     );
   }
   return [
-    t("Imported runs and comparisons: {count} of {total}. Course answers and stories: {steps}.", {
-      count,
-      total: runs.length,
-      steps,
-    }),
+    t(
+      "Imported runs, comparisons and diagrams: {count} of {total}. Course answers and stories: {steps}.",
+      {
+        count,
+        total: runs.length + diagrams.length,
+        steps,
+      },
+    ),
     notes,
   ];
+}
+
+/** Saves an unfinished diagram with its last run. The empty revision lets it overwrite nothing. */
+async function createDiagram({ link, label, document, run }, onWait) {
+  const made = run && (await createRuns(run, label, onWait));
+  return ask("PUT", `/draw/${link.slice(DIAGRAM.length)}/document/`, {
+    document: { ...document, title: label || document.title },
+    run: made?.id,
+    origin: made?.id,
+    revision: "",
+  });
 }

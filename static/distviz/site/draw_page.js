@@ -7,6 +7,7 @@ import { withEngine } from "./stage_page.js";
 
 export async function start(root, data) {
   const engine = useEngine(data.system.key);
-  await startIn(root, "stage", withEngine(data));
+  const { openDiagram } = await import("./unfinished_diagram.js");
+  await startIn(root, "stage", withEngine({ ...data, diagram: openDiagram(null) }));
   engine.expect();
 }

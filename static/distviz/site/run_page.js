@@ -42,6 +42,8 @@ export async function start(root, { systems }) {
   if (key === "maelstrom") markSection("index.html");
   else if (key === "architecture" && data.editable && !data.scenario.key) markSection("draw.html");
   const { module, styles } = data.editable ? system.workbench : system.stage;
+  if (key === "architecture" && data.editable)
+    data.diagram = (await import("./unfinished_diagram.js")).openDiagram(data.runs[0].id);
   await Promise.all(styles.map(addStylesheet));
   removeEventListener("hashchange", reload); // the stage follows its own addresses
   await startIn(

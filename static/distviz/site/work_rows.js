@@ -7,7 +7,7 @@ import { drawSketches } from "../gallery/thumbnail.js";
 import { html, useLayoutEffect, useRef, useState } from "../lib/html.js";
 import { t, tn } from "../lib/text.js";
 import { removeDraft } from "../programs/drafts.js";
-import { removeEntry, renameRow, sitePath } from "./work_store.js";
+import { pageOf, removeEntry, renameRow, sitePath } from "./work_store.js";
 
 const SYMBOLS = {
   run: "M3 13h14M6 13c4 0 3-6 7-6h4",
@@ -18,7 +18,8 @@ const SYMBOLS = {
 export function RunRow({ row, isOpen, setOpen, change }) {
   const [dialog, setDialog] = useState(null);
   const { entries, isSolved } = row;
-  const lead = entries.find(({ is_derived }) => !is_derived) ?? entries[0];
+  const newest = entries.find(({ is_derived }) => !is_derived) ?? entries[0];
+  const lead = entries.find(({ run }) => run === newest.link) ?? newest;
   const [title, contents] = [lead.label || lead.title, contentsOf(entries)];
   const tag =
     row.category === "diagram"
@@ -206,7 +207,7 @@ function Row({
 }
 
 function Entry({ entry, isLast, change }) {
-  const title = entry.name || entry.title;
+  const title = entry.document ? t("Diagram") : entry.name || entry.title;
   const remove = () =>
     window.confirm(t("Delete “{title}”?", { title })) && change(() => removeEntry(entry.link));
   return html`<li class=${`work-entry ${isLast ? "is-last" : ""}`}>
@@ -317,21 +318,19 @@ function Time({ ms }) {
 }
 
 function contentsOf(entries) {
-  const [comparisons, branches] = ["comparison", "branch"].map(
+  const [diagrams, comparisons, branches] = ["diagram", "comparison", "branch"].map(
     (wanted) => entries.filter(({ kind }) => kind === wanted).length,
   );
-  const runs = entries.length - comparisons - branches;
+  const runs = entries.length - diagrams - comparisons - branches;
   return [
+    diagrams && tn("{count} diagram", "{count} diagrams", diagrams),
     runs && tn("{count} run", "{count} runs", runs),
     comparisons && tn("{count} comparison", "{count} comparisons", comparisons),
     branches && tn("{count} branch", "{count} branches", branches),
   ].filter(Boolean);
 }
 
-function verdictOf({ headline }) {
+function verdictOf({ headline, document }) {
+  if (document) return t("Unfinished. Open it to continue drawing.");
   return headline || t("Open it to compute the result.");
-}
-
-function pageOf({ link }) {
-  return `run.html#run=${link}`;
 }

@@ -1,5 +1,6 @@
-// The reader's runs and comparisons in localStorage. Each ENTRY (my_work/work_file.js) has a key
-// of its own, so that tabs do not overwrite each other's work and damage stays in one entry.
+// The reader's runs, comparisons and unfinished diagrams in localStorage. Each ENTRY
+// (my_work/work_file.js) has a key of its own, so that tabs do not overwrite each other's work and
+// damage stays in one entry.
 // Nothing is evicted. Like drafts and course progress, entries are shared by all sites of an
 // origin, and so survive a site's move to another folder. Every function throws DOMException if
 // storage is blocked or full.
@@ -14,6 +15,12 @@ const ROW_OF_A_TITLE = /^scenario:[^:]+:/;
 /** The folder of this site on its host. */
 export function sitePath() {
   return new URL("..", location.href).pathname;
+}
+
+/** The address that opens an ENTRY. */
+export function pageOf({ link, document, run }) {
+  if (!document) return `run.html#run=${link}`;
+  return run ? `run.html?diagram=${link}#run=${run}` : `draw.html?diagram=${link}`;
 }
 
 /**
@@ -65,11 +72,18 @@ export function allEntries() {
     entries: found
       .map(([, entry]) => entry)
       .filter(Boolean)
+      .map(withRowOfRun)
       .sort((a, b) => b.touched - a.touched),
     unreadable: Object.fromEntries(
       found.filter(([, entry]) => !entry).map(([key]) => [key, localStorage.getItem(key)]),
     ),
   };
+}
+
+/** An unfinished diagram is listed with its last run. */
+function withRowOfRun(entry) {
+  const run = entry.run && loadEntry(entry.run);
+  return run ? { ...entry, row: run.row, label: run.label || entry.label, card: run.card } : entry;
 }
 
 export function newRow() {

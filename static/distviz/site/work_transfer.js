@@ -41,7 +41,8 @@ export function exportWork() {
   download(`distviz-work-${exported.slice(0, 10)}.json`, {
     format: FORMAT,
     exported,
-    runs: entries.map(asEntry),
+    runs: entries.filter(({ document }) => !document).map(asEntry),
+    diagrams: entries.filter(({ document }) => document).map(asEntry),
     ...rest,
   });
 }
@@ -59,7 +60,7 @@ export async function importWork(file) {
       ),
     );
   const results = [
-    ...work.runs.map((entry) => [fullName(entry), addEntry(entry)]),
+    ...[...work.runs, ...work.diagrams].map((entry) => [fullName(entry), addEntry(entry)]),
     ...work.programs.map((program) => [program.title, addProgram(program)]),
   ];
   if (progressCount(work.progress))

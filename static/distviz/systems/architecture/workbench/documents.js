@@ -169,18 +169,10 @@ export function withLayoutOf(run, document) {
   return { ...document, title: run.title, positions: { ...document.positions, ...run.positions } };
 }
 
-/**
- * Keeps a draft in this tab, so that without a server the components that cannot run yet survive a
- * reload. `run`: the one on the stage.
- */
-export function keepDraft(run, document) {
-  const draft = { id: run.id, layout: layoutOf(run), document };
-  withStorage((storage) => storage.setItem(DRAFT_KEY, JSON.stringify(draft)));
-}
-
 /** Keeps a draft for the next empty workbench that this tab opens. */
 export function keepForBlank(document) {
-  keepDraft({ id: null, title: t("My system") }, document);
+  const draft = { id: null, layout: layoutOf({ title: t("My system") }), document };
+  withStorage((storage) => storage.setItem(DRAFT_KEY, JSON.stringify(draft)));
 }
 
 /** Removes and returns the draft that belongs to `run`, or null. */

@@ -4,7 +4,6 @@ import { html, useLayoutEffect, useRef, useState } from "../../../lib/html.js";
 import { icon } from "../editor/icons.js";
 import { t } from "../../../lib/text.js";
 import { Trail } from "../../../stage/breadcrumbs.js";
-import { isUnfinished } from "./documents.js";
 
 export function Title({ desk, acting }) {
   const { editor, form } = desk.workbench;
@@ -28,16 +27,14 @@ export function Title({ desk, acting }) {
   </${Trail}>`;
 }
 
-/** Without a server, the link holds only the part of the diagram that runs. */
-function describeSaving({ editor, form, runner, saved, stale, wanted, edited }) {
+/** Without a server, a diagram that runs as it is drawn needs no more than its link. */
+function describeSaving({ form, runner, saved }) {
   const state = saved?.state.value;
   if (saved?.error.value) return t("not saved");
   if (runner.busy.value) return t("running…");
-  if (saved) return { saved: t("saved"), unsaved: t("saving…"), viewed: "" }[state];
-  const document = form.document.value;
-  if (!document.config.parts.length) return "";
-  if (stale.value || isUnfinished(document, wanted.value)) return t("only in this tab");
-  return edited || editor.history.past.length ? t("saved in the link") : "";
+  if (state !== "saved") return state === "unsaved" ? t("saving…") : "";
+  if (saved.exists) return t("saved");
+  return form.get("config.parts").length ? t("saved in the link") : "";
 }
 
 function TitleInput({ title, end }) {

@@ -3,7 +3,7 @@
 
 import { withFieldNames } from "../../../controls/field_names.js";
 import { moment } from "../../../lib/format.js";
-import { batch, computed, effect, signal } from "../../../lib/html.js";
+import { batch, computed, signal } from "../../../lib/html.js";
 import { backend } from "../../../lib/rest.js";
 import { complete, problems, same } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
@@ -21,7 +21,6 @@ import {
   differOnlyInNames,
   documentOf,
   hasTargets,
-  keepDraft,
   runnableDocument,
   setupOf,
   takeDraft,
@@ -54,7 +53,7 @@ export class Workbench {
   #timer = null;
   #editedAt = -Infinity;
 
-  /** `diagram`: what a server has saved of it; see saved_diagram.js. */
+  /** `diagram`: what is saved of it; see saved_diagram.js. */
   constructor(desk, acting, diagram) {
     Object.assign(this, { desk, acting });
     const [{ run }] = desk.lanes.peek();
@@ -99,14 +98,14 @@ export class Workbench {
       run: desk.lanes.value[0].run.id,
       is_simulated: !this.stale.value,
     }));
-    /** null without a server. */
-    this.saved = diagram ? new SavedDiagram(diagram, shown, run.id) : null;
+    /** null if the page has no place to save it. */
+    this.saved = diagram ? new SavedDiagram(diagram, shown, run.id, this.running) : null;
     if (!draft) this.saved?.open();
     this.runner = new Runner(desk, acting, {
       running: () => this.running.peek(),
       entering: (next, document) => this.#entering(next, document),
       refused: (error, document) => this.#refused(error, document),
-      renamed: (next) => this.#use(next, this.context),
+      renamed: (next) => this.#renamed(next),
       rewind: () => this.#rewind(),
     });
     this.#listen();
@@ -170,7 +169,6 @@ export class Workbench {
     for (const type of ["copy", "cut", "paste"])
       document.addEventListener(type, onCanvas(transfer));
     form.document.subscribe(() => this.#schedule());
-    if (!this.saved) effect(() => keepDraft(desk.lanes.value[0].run, form.document.value));
     desk.connection.subscribe(({ state }) => state === "live" && this.#isOffline && this.retry());
     desk.lanes.subscribe(([{ run }]) => run.id !== this.shown.id && this.#arrived(run));
     desk.selection.subscribe((selection) => selection && editor.choose(null));
@@ -193,10 +191,13 @@ export class Workbench {
     );
   }
 
-  /** An edit that could not be saved does not run either, so two tabs never drift apart unnoticed. */
+  /**
+   * On a server, an edit that could not be saved does not run either, so two tabs never drift apart
+   * unnoticed. A browser whose storage is blocked still has the run's link.
+   */
   async #follow() {
     const { saved } = this;
-    if (saved && !(await saved.save())) return;
+    if (saved && !(await saved.save()) && !backend.local) return;
     if (saved?.exists && this.desk.blank) history.replaceState({}, "", saved.url);
     this.runner.follow(this.wanted.peek());
   }
@@ -240,6 +241,11 @@ export class Workbench {
     if (before.id) return;
     desk.setSpeed(1);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) desk.play();
+  }
+
+  #renamed(run) {
+    this.#use(run, this.context);
+    queueMicrotask(() => this.saved?.save()); // once the run is on the stage
   }
 
   #rewind() {
