@@ -2,6 +2,7 @@
 
 import pytest
 
+from simulator.parts.run_totals import run_totals
 from simulator.scenarios.document import ScenarioDocument, with_config
 from simulator.scenarios.play import prepare
 from tests.systems.planted_bugs import Setup, custom, setups
@@ -103,6 +104,17 @@ def test_a_fault_elsewhere_does_not_excuse_a_missing_read_repair():
     scenario = custom("replicated_store", config, 2, faults)
     clusters = {bug: finished(scenario(bug, 1), 1) for bug in ("none", "read_repair_is_missing")}
     assert reporting(clusters, "read_repair_mends") == {"read_repair_is_missing"}
+
+
+def test_read_repair_is_covered_only_when_it_updates_a_replica():
+    def run(bug: str, faults: list[tuple[int, str, str]]) -> tuple[bool, bool]:
+        config = {"replication": {"name": "dynamo", "r": 3, "w": 1, "anti_entropy_s": None}, "keys": 12, "write_until_s": 0.5}
+        cluster = finished(custom("replicated_store", config | {"think_ms": 10}, 2, faults)(bug, 1), 1)
+        return run_totals(cluster)["repaired"] > 0, "read_repaired" in cluster.telling.reached
+
+    missed_writes = [(0, "crash", "replica-0"), (600, "restart", "replica-0")]
+    assert run("none", missed_writes) == (True, True)
+    assert run("read_repair_is_missing", missed_writes) == (False, False)
 
 
 def test_the_log_reports_a_lost_record_whose_acknowledgement_follows_the_election():

@@ -256,9 +256,10 @@ def equal_again(world):
     return before and not apart and divergent(world) == 0
 
 
-@sometimes(N_("Read repair updates a replica."), watch=("repairs",))
+@sometimes(N_("Read repair updates a replica."), watch=("store",))
 def read_repaired(world):
-    return getattr(world.node, "repairs", 0) > 0
+    number = getattr(world.node, "_updated_by", None)
+    return number is not None and world.operations[number].f == "read"
 
 
 @sometimes(N_("Hinted handoff delivers a write to its target replica."), watch=("given",))

@@ -200,8 +200,9 @@ class Coordinator(Client):
         stale = [id for id, state in read.answers.items() if state != merged and not read.asked.get(id)]
         if stale and self.options.replication.read_repair:
             read = read._replace(answers={**read.answers, **dict.fromkeys(stale, merged)})
-            self.repairs, self.mending = self.repairs + len(stale), (read.key, merged, tuple(stale), self.clock() - read.began_ns)
+            self.mending = (read.key, merged, tuple(stale), self.clock() - read.began_ns)
             if not self.lacks("read_repair_is_missing"):
+                self.repairs += len(stale)
                 run_totals(self.cluster)["repaired"] += len(stale)
                 self.broadcast(Store(read.number, read.key, merged), stale)
         self.read = read
@@ -225,6 +226,7 @@ class DynamoReplica(Replica):
     """store: what it has of the keys that it owns. hints: (owner, key) -> what it keeps for one that could not be reached.
 
     mended: keys that Merkle trees have brought up to date here. given: hints that their owners have taken.
+    _updated_by: the number of the last operation whose Store changed the store, for the properties.
     """
 
     led = False
@@ -235,6 +237,7 @@ class DynamoReplica(Replica):
         """It has nothing."""
         super().begin()
         self.hints, self.mended, self.given, self._turn, self._trees = {}, 0, 0, 0, {}
+        self._updated_by = None
         self.policy = POLICIES[self.options.replication.conflicts]
 
     def on_start(self):
@@ -270,7 +273,8 @@ class DynamoReplica(Replica):
     def on_store(self, m: Store, src: str) -> None:
         """Merge it into what it has, or keep it for its owner."""
         if m.owner is None:
-            self._merge(m.key, m.state)
+            if self._merge(m.key, m.state):
+                self._updated_by = m.number
         else:
             first, before = not self.hints, self.hints.get((m.owner, m.key), self.policy.empty)
             self.hints = {**self.hints, (m.owner, m.key): self.policy.merge(before, m.state)}
