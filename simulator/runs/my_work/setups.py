@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from simulator.runs.models import Run, Scenario
+from simulator.runs.models import Run
+from simulator.runs.owners.owned import Owned
 
 FIELDS = ("system", "config", "actions", "seed", "duration_s", "warm_up_s", "objective")
 """Those of a document that decide the results."""
@@ -11,7 +12,7 @@ FIELDS = ("system", "config", "actions", "seed", "duration_s", "warm_up_s", "obj
 Path = tuple[str, ...]
 
 
-def get_setup(subject: Run | Scenario) -> dict[str, Any]:
+def get_setup(subject: Owned) -> dict[str, Any]:
     """What decides its results. A run's actions include those that were injected."""
     setup = {name: subject.document.get(name) for name in FIELDS}
     if isinstance(subject, Run):

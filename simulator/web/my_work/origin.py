@@ -10,6 +10,7 @@ from django.urls import Resolver404, resolve, reverse
 
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Experiment, Hunt, Run, Scenario
+from simulator.runs.my_work.fixed_diagrams import draw_fix
 from simulator.runs.my_work.grouping import file_scenario, join
 from simulator.runs.owners.owned import Owned
 
@@ -33,6 +34,8 @@ def file_created(request: HttpRequest, created: object, who: Who) -> None:
     source = _addressed(request) or referring(request) or _scenario(request.headers.get("Referer", ""))
     if source and (made := _subject(str(created.get("url", "")))):
         join(made, source, who)
+        if isinstance(made, Run) and isinstance(source, Experiment):
+            draw_fix(made, source, who)
 
 
 def _addressed(request: HttpRequest) -> Owned | None:
