@@ -12,7 +12,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake
 
 FIELD = "revision"
-STALE = N_("A newer version was saved after you opened this one. Your changes have not been saved.")
+STALE = N_("Your changes are based on an earlier version than the saved one. They have not been saved.")
 NOT_EDITED = ("last_login", "password")
 """They change without the form of an account."""
 

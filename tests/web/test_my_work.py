@@ -316,3 +316,23 @@ def test_the_number_of_queries_does_not_grow_with_the_runs(visitor):
         return len(queries)
 
     assert queries_with(20) == queries_with(200) and WorkItem.objects.count() == 221
+
+
+@pytest.mark.parametrize("is_from_page", [True, False], ids=["edited in the form", "run by a script"])
+def test_a_row_opens_its_scenario_if_that_was_saved_last_and_differs(visitor, is_from_page):
+    def save(seed: int) -> None:
+        assert visitor.patch(f"/api/scenarios/{saved['key']}/", {"document": DOCUMENT | {"seed": seed}}, content_type=JSON).json()["key"]
+
+    def run() -> dict:
+        body = {"document": DOCUMENT | {"seed": 11}} if is_from_page else {"scenario": saved["key"]}
+        return post(visitor, "runs", body, saved["url"] if is_from_page else "")
+
+    saved = post(visitor, "scenarios", {"document": DOCUMENT | {"seed": 11}})
+    first = run()
+    save(6)
+    assert [row.lead.url for row in rows(visitor)] == [saved["url"]]
+    save(11)
+    assert [row.lead.url for row in rows(visitor)] == [first["url"]]
+    save(7)
+    later = run()
+    assert [row.lead.url for row in rows(visitor)] == [later["url"]]

@@ -14,9 +14,10 @@ from django.utils import timezone
 
 from simulator.runs.access import Who
 from simulator.runs.gallery.search import MAX_WORDS
-from simulator.runs.models import Run
-from simulator.runs.my_work.grouping import DIAGRAMS, item_of, items_of
+from simulator.runs.models import Run, Scenario
+from simulator.runs.my_work.grouping import DIAGRAMS, group, item_of, items_of
 from simulator.runs.my_work.models import LEADING, SUBJECTS, Category, Role, WorkItem
+from simulator.runs.my_work.setups import get_setup
 from simulator.runs.owners.owned import Owned
 from simulator.runs.write_turns import write_turn
 
@@ -26,6 +27,9 @@ class Kind(NamedTuple):
 
     role: str
     is_derived: bool
+
+
+SAVED_SCENARIO = Kind(Role.SCENARIO, is_derived=False)
 
 
 @dataclass(slots=True)
@@ -46,6 +50,12 @@ class Row:
     def lead_kind(self) -> Kind:
         """The kind of the item that stands for the row: the user's diagram, else their latest stress test, search or item with a stage."""
         return max(self.latest, key=self._rank)
+
+    @property
+    def is_saved_after_results(self) -> bool:
+        """Whether its scenario was saved after the result that would stand for the row was last touched."""
+        saved, lead = self.latest.get(SAVED_SCENARIO), self.lead_kind
+        return saved is not None and lead.role in LEADING and saved > self.latest[lead]
 
     def _rank(self, kind: Kind) -> tuple[bool, bool, bool, bool, datetime]:
         is_diagram = self.category == Category.DIAGRAM and kind.role in (Role.RUN, Role.BRANCH)
@@ -72,9 +82,15 @@ def search_words(words: str) -> list[str]:
 
 
 def leads(rows: Sequence[Row], who: Who) -> dict[UUID, WorkItem]:
-    """The item that stands for each row."""
-    wanted = Q(*(Q(row=row.key, touched=row.latest[row.lead_kind], **row.lead_kind._asdict()) for row in rows), _connector=Q.OR)
-    return {item.row: item for item in loaded(items_of(who).filter(wanted).order_by("pk"))} if rows else {}
+    """The item that stands for each row. A result gives way to a scenario that was saved later with another setup."""
+    found = _load_latest([(row, row.lead_kind) for row in rows], who)
+    saved = _load_latest([(row, SAVED_SCENARIO) for row in rows if row.is_saved_after_results], who)
+    return found | {key: item for key, item in saved.items() if key in found and get_setup(item.subject) != get_setup(found[key].subject)}
+
+
+def _load_latest(kinds: Sequence[tuple[Row, Kind]], who: Who) -> dict[UUID, WorkItem]:
+    wanted = Q(*(Q(row=row.key, touched=row.latest[kind], **kind._asdict()) for row, kind in kinds), _connector=Q.OR)
+    return {item.row: item for item in loaded(items_of(who).filter(wanted).order_by("pk"))} if kinds else {}
 
 
 def solutions(rows: Sequence[Row], who: Who) -> dict[int, UUID]:
@@ -110,3 +126,10 @@ def mark_opened(subject: Owned, who: Who) -> None:
     if found and in_row(found[0], who).filter(touched__gt=found[1]).exists():
         with suppress(DatabaseError), write_turn():
             item_of(subject).update(touched=timezone.now())
+
+
+def mark_saved(scenario: Scenario, who: Who) -> None:
+    """Make `scenario` the latest item of its row."""
+    with suppress(DatabaseError):  # it has been saved, so its request must succeed
+        group(who)
+    mark_opened(scenario, who)

@@ -101,7 +101,7 @@ class DiagramVersion(models.Model):
 class WorkItem(models.Model):
     """An item has no owner of its own: it belongs to its subject, and is deleted with it.
 
-    `row` is unique only among one owner's items. `touched`: when the subject was created or last opened; a diagram, when it was saved.
+    `row` is unique only among one owner's items. `touched`: when the subject was created, last opened or last saved.
 
     `based_on`: the scenario of which the subject is an edit. `is_derived`: whether the subject only shows a result of an experiment or a
     hunt, such as a cell of a stress test, so that its setup is not the user's.

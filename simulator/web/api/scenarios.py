@@ -8,6 +8,7 @@ from simulator.routes.runs import DocumentOnly
 from simulator.runs import access, shelf
 from simulator.advice.warnings import scenario_notes
 from simulator.runs.models import Scenario
+from simulator.runs.my_work.listing import mark_saved
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, Api, checked, confirmed, paged
@@ -57,6 +58,8 @@ class OneScenario(Api):
         wanted = checked(shapes.ChangedScenario, request)
         changed = shelf.change_scenario(scenario, self.who, wanted.get("document"), wanted.get("visibility"), confirmed(request),
                                           wanted.get("revision"))
+        if wanted.get("document"):
+            mark_saved(changed, self.who)
         return Response(shown.whole_card(changed, self.who))
 
     @operation(N_("Delete one of your scenarios. Its runs are kept."), None, status=204)
