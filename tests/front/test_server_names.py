@@ -41,7 +41,7 @@ def test_an_id_that_is_another_server_in_another_lane_has_both_names(page, site)
     script = f"async (given) => [...(await ({ASK})(given)).labels]"
     runs = [{"names": {"servers": ["a", "b"]}}, {"names": {"servers": ["a", None, "b"]}}]
     labels = [["server-0", "a"], ["server-1", "b / server-1"], ["server-2", "b"]]
-    assert page.evaluate(script, ["stage/node_names.js", "withNames", {}, runs]) == labels
+    assert page.evaluate(script, ["lib/node_names.js", "withNames", {}, runs]) == labels
 
 
 @pytest.mark.parametrize("size", [(1074, 480), (530, 430), (372, 430)], ids=["desktop", "comparison", "phone"])

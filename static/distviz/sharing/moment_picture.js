@@ -5,7 +5,7 @@ import { moment } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { escaped } from "../marks/pen.js";
 import { SvgContext } from "../marks/svg_context.js";
-import { headingOf } from "../stage/node_names.js";
+import { headingOf } from "../lib/node_names.js";
 import { Slide } from "./slide.js";
 
 const WIDTH = 1280;

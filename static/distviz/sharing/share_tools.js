@@ -6,7 +6,7 @@ import { urlSeconds } from "../lib/format.js";
 import { t } from "../lib/text.js";
 import { Copy } from "../controls/copy_button.js";
 import { Guard } from "../controls/error_boundary.js";
-import { headingOf } from "../stage/node_names.js";
+import { headingOf } from "../lib/node_names.js";
 import { isGoing } from "../stage/run_progress.js";
 import { AUTO } from "../trace/clock.js";
 import { open } from "../lib/visit.js";

@@ -4,7 +4,7 @@
 import { fitText, roundRect } from "../lib/canvas.js";
 import { moment } from "../lib/format.js";
 import { t } from "../lib/text.js";
-import { headingOf } from "../stage/node_names.js";
+import { headingOf } from "../lib/node_names.js";
 
 const MARGIN = 16;
 const GAP = 12;

@@ -2,7 +2,7 @@
 
 import { fill, t } from "../lib/text.js";
 import { moment, number } from "../lib/format.js";
-import { nodeName } from "./node_names.js";
+import { nodeName } from "../lib/node_names.js";
 import { errorTimeTitle, faultActionWords } from "./server_faults.js";
 
 /** The role that decides which Actions a node of a load balancer takes: "" for clients and all balancers, the whole system. */

@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 import { actionAt } from "./actions.js";
 import { lanesBefore } from "./branching.js";
 import { FaultHint } from "./first_fault.js";
-import { headingOf } from "./node_names.js";
+import { headingOf } from "../lib/node_names.js";
 import { enginesOf } from "../results/engine_versions.js";
 
 /** A workbench gives its own `title`, controls beside it as `children`, and a `note`. */

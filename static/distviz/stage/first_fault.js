@@ -5,7 +5,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { forbidden, possible } from "./actions.js";
-import { nodeName } from "./node_names.js";
+import { nodeName } from "../lib/node_names.js";
 
 /** Shown until the run has an action of the user's, and only where a node can be crashed. */
 export function FaultHint({ desk }) {

@@ -20,7 +20,7 @@ export class TraceStore {
     /** SYSTEM as the page gives it: names the messages, timers and gauges of an actor system. */
     this.system = null;
     this.config = plan.config ?? null;
-    /** The user's names, if the viewer may see them: see stage/node_names.js. */
+    /** The user's names, if the viewer may see them: see lib/node_names.js. */
     this.names = plan.names ?? null;
     this.limits = { payload_cap, requests_cap };
     this.decode = decode;

@@ -19,7 +19,7 @@ import { hasPods, podBands } from "./trace/pods.js";
 import { isListening, serversAt } from "../../trace/servers.js";
 import { Series } from "../../trace/series.js";
 import { deedWords, nodesOf, roleOf, stateWord } from "../../stage/actions.js";
-import { nameOf, nodeName, withNames } from "../../stage/node_names.js";
+import { nameOf, nodeName, withNames } from "../../lib/node_names.js";
 import { Body } from "./inspector/content_traffic.js";
 import { METRICS } from "./results/metrics_traffic.js";
 import { keyOf } from "../../stage/key_measure.js";

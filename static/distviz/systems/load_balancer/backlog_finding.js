@@ -11,7 +11,7 @@ import { t, tn } from "../../lib/text.js";
 import { LONG_PER_SLOT } from "../../lib/thresholds.js";
 import { lastSample } from "../../trace/gauges.js";
 import { isDraining, latched, switched, trendOf, windowOf } from "../../trace/progress.js";
-import { nameOf } from "../../stage/node_names.js";
+import { nameOf } from "../../lib/node_names.js";
 import { runningSlots } from "./pictures/backlog.js";
 
 /** A queue of this depth is long at once, and an overload if it grows. */

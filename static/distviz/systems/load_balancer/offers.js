@@ -6,7 +6,7 @@
 
 import { t } from "../../lib/text.js";
 import { nodesOf, roleOf } from "../../stage/actions.js";
-import { nodeName } from "../../stage/node_names.js";
+import { nodeName } from "../../lib/node_names.js";
 import { condition } from "./marks/server.js";
 
 const FOR_PODS = ["deploy", "scale"];

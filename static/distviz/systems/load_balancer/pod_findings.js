@@ -5,7 +5,7 @@ import { listed, number } from "../../lib/format.js";
 import { DEGRADED, FAILED, HEALTHY, OUTAGE, cause, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { isListening, isRefusing } from "../../trace/servers.js";
-import { nameOf } from "../../stage/node_names.js";
+import { nameOf } from "../../lib/node_names.js";
 import { approximate } from "./marks/text.js";
 import { countServers } from "./pictures/notes.js";
 import { droppedAt } from "./trace/flow.js";

@@ -6,7 +6,7 @@ import { t } from "../../lib/text.js";
 import { carriedText, frontCondition } from "./marks/balancer.js";
 import { versionName } from "./marks/pod_words.js";
 import { condition, isFaulty } from "./marks/server.js";
-import { nameOf } from "../../stage/node_names.js";
+import { nameOf } from "../../lib/node_names.js";
 import { p99Text } from "./pictures/figures.js";
 import { frontsOf } from "./pictures/front_tier.js";
 import { hitRatesAt } from "./trace/hit_rates.js";

@@ -22,7 +22,7 @@ import { REQUESTS, fewFailures, serviceFindings } from "../../stage/status_line.
 import { errorShare } from "../../stage/server_faults.js";
 import { backlogFinding } from "./backlog_finding.js";
 import { faultOf } from "./marks/server.js";
-import { nameOf } from "../../stage/node_names.js";
+import { nameOf } from "../../lib/node_names.js";
 import { strategyTitle } from "./marks/strategy.js";
 import { approximate } from "./marks/text.js";
 import { backlogOf } from "./pictures/backlog.js";

@@ -5,7 +5,7 @@ import { moment, number } from "../../lib/format.js";
 import { byLane, sentences } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 import { deedWords } from "../../stage/actions.js";
-import { nodeName } from "../../stage/node_names.js";
+import { nodeName } from "../../lib/node_names.js";
 import { frame } from "../../trace/frame.js";
 import { p99Text } from "./pictures/figures.js";
 import { responsesUpTo } from "./trace/responses.js";

@@ -5,7 +5,7 @@ import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
 import { carriedText, frontCondition } from "../marks/balancer.js";
 import { condition, isFaulty } from "../marks/server.js";
-import { nameOf } from "../../../stage/node_names.js";
+import { nameOf } from "../../../lib/node_names.js";
 import { strategyTitle } from "../marks/strategy.js";
 import { frontsOf } from "../pictures/front_tier.js";
 import { LaneTable } from "../../../inspector/lane_table.js";

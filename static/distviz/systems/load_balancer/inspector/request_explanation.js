@@ -4,7 +4,7 @@ import { moment, span } from "../../../lib/format.js";
 import { sentences } from "../../../lib/status.js";
 import { t } from "../../../lib/text.js";
 import { serversAt } from "../../../trace/servers.js";
-import { nameOf } from "../../../stage/node_names.js";
+import { nameOf } from "../../../lib/node_names.js";
 import { unreachablePeriods, wasUnreachable } from "../trace/hanging.js";
 import { declared } from "../trace/outcomes.js";
 import { hasPods } from "../trace/pods.js";

@@ -3,7 +3,7 @@
 import { number, percent, span } from "../../../lib/format.js";
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
-import { nodeName } from "../../../stage/node_names.js";
+import { nodeName } from "../../../lib/node_names.js";
 import { versionName } from "../marks/pod_words.js";
 import { condition } from "../marks/server.js";
 import { approximate } from "../marks/text.js";

@@ -7,7 +7,7 @@ import { cross } from "../../../marks/badge.js";
 import { isRefusing } from "../../../trace/servers.js";
 import { phaseName, versionName } from "./pod_words.js";
 import { drawFocus, drawHitBar, drawSign, faultOf, shortId, slowness } from "./server.js";
-import { nameOf } from "../../../stage/node_names.js";
+import { nameOf } from "../../../lib/node_names.js";
 import { SMALLEST_TEXT, fitting, perSecond, write } from "./text.js";
 
 /** A box of this width has room for the phase in words. */

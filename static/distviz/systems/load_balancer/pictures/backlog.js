@@ -5,7 +5,7 @@ import { number, span } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { boxAt, rowOf, rowY } from "../layouts/fan.js";
 import { LONG, drawHeap, heapOf, queueDot, smallestUnit } from "../marks/heap.js";
-import { nameOf } from "../../../stage/node_names.js";
+import { nameOf } from "../../../lib/node_names.js";
 import { approximate, block, write, writeBlock } from "../marks/text.js";
 import { waitAt } from "../trace/flow.js";
 import {

@@ -7,7 +7,7 @@ import { rowOf, rowY } from "../layouts/fan.js";
 import { SHOWS_PHASE } from "../marks/pod.js";
 import { isRoutine } from "../marks/pod_words.js";
 import { conditionWords, faultOf, slowness } from "../marks/server.js";
-import { nameOf } from "../../../stage/node_names.js";
+import { nameOf } from "../../../lib/node_names.js";
 import { approximate, block, rateText, writeBlock } from "../marks/text.js";
 import { outcomeTitle } from "../trace/outcomes.js";
 
