@@ -129,9 +129,7 @@ def _judge(result: Result, trial: Trial) -> tuple[Cause, bool]:
     """What became of an alternative, and whether that shows a cause."""
     alternative, measures = trial.alternative, measure_runs([result, trial.result])
     relation = relate([measured.scores for measured in measures], CHANGED, RUN)
-    is_unclear = relation.verdict in (Verdict.SAME, Verdict.NOISY)
-    is_counted = is_unclear and _removes_all_failures(result, trial)
-    if is_counted:
+    if relation.verdict in (Verdict.SAME, Verdict.NOISY) and _removes_all_failures(result, trial):
         measures, relation = [_count_failures(result, trial.result)], Relation(Verdict.BETTER, 0)
     shown = _choose_evidence(measures, relation)
     remaining = _find_remaining_harm(measures, shown) if shown and relation.verdict is Verdict.BETTER else None
@@ -144,13 +142,13 @@ def _judge(result: Result, trial: Trial) -> tuple[Cause, bool]:
     config = cast(Mapping[str, Json], alternative.config)
     measure = shown.measure.at if shown else ""
     cause = Cause(alternative.key, alternative.kind, alternative.title, verdict, sentence, measure, before, after, config, actions)
-    leaves_problem = remaining is not None or (is_counted and has_problem(trial.result))
-    return cause, verdict is Verdict.BETTER and not leaves_problem
+    return cause, verdict is Verdict.BETTER and remaining is None
 
 
 def _removes_all_failures(result: Result, trial: Trial) -> bool:
     """However few they are, failures that the same requests have only with a fault are due to it. A protocol's requests would differ."""
-    return result.is_load and trial.alternative.kind == "fault" and result.totals.failed > trial.result.totals.failed == 0
+    is_cured = result.totals.failed > trial.result.totals.failed == 0 and not has_problem(trial.result)
+    return result.is_load and trial.alternative.kind == "fault" and is_cured
 
 
 def _count_failures(*results: Result) -> Measured:
