@@ -4,7 +4,7 @@
 import { withFieldNames } from "../../../controls/field_names.js";
 import { moment } from "../../../lib/format.js";
 import { batch, computed, signal } from "../../../lib/html.js";
-import { backend } from "../../../lib/rest.js";
+import { Unreachable, backend } from "../../../lib/rest.js";
 import { complete, problems, same } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { FormState } from "../../../setup/form_state.js";
@@ -204,7 +204,7 @@ export class Workbench {
 
   /** Whether the last edit was not saved or run because the server could not be reached. */
   get #isOffline() {
-    return this.saved?.error.peek()?.status === 0 || this.form.refused.peek().has("config");
+    return this.saved?.error.peek() instanceof Unreachable || this.form.refused.peek().has("config");
   }
 
   /**
