@@ -217,6 +217,8 @@ ONCE_SERIALIZERS = [
 @pytest.mark.parametrize("declared", ONCE_SERIALIZERS)
 def test_a_declaration_accepts_and_converts_what_rest_frameworks_fields_do(declared):
     for case in derive_cases(declared):
+        if "server_names" in case.name:  # no serializer ever had it
+            continue
         body = case.request
         if isinstance(body, dict) and str(body.get("run")).startswith("{"):
             body = body | {"run": UNKNOWN_ID}

@@ -173,8 +173,8 @@ def test_a_workload_without_an_image_is_named_as_the_cause():
     assert outcome(yaml.safe_dump_all(objects), "shop.yaml").endswith("were ignored: Deployment api.")
 
 
-def test_an_invalid_cpu_request_is_not_called_used():
-    assert list(cluster(workload("web", resources={"requests": {"cpu": "200mo"}})).warned) == ["containers.resources.requests.cpu"]
+def test_a_cpu_request_with_a_placeholder_is_not_called_used():
+    assert list(cluster(workload("web", resources={"requests": {"cpu": "$CPU"}})).warned) == ["containers.resources.requests.cpu"]
 
 
 def test_an_entrypoint_tells_a_server_from_its_setup_job():

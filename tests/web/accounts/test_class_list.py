@@ -54,7 +54,7 @@ def test_spreadsheet_encodings_are_decoded(encoding):
 
 def test_a_chinese_list_is_read():
     assert people(text([["学号", "姓", "名", "邮箱"], ["20260001", "王", "小明", "wang@example.cn"]]).encode("gb18030")) == [
-        ("20260001", "wang@example.cn", "小明", "王")
+        ("20260001", "wang@example.cn", "", "王小明")
     ]
 
 

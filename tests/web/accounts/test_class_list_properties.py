@@ -51,7 +51,13 @@ def lists(draw):
     end = draw(st.sampled_from(["\n", "\r\n", "\r"]))
     quoting = csv.QUOTE_ALL if end == "\r" else draw(st.sampled_from([csv.QUOTE_MINIMAL, csv.QUOTE_ALL]))
     csv.writer(file, delimiter=draw(st.sampled_from(",;\t|")), lineterminator=end, quoting=quoting).writerows(title + rows)
-    return file.getvalue().encode(draw(st.sampled_from([*UNICODE, *["gbk" if chinese else "cp1252"] * 3]))), people
+    return file.getvalue().encode(draw(st.sampled_from([*UNICODE, *["gbk" if chinese else "cp1252"] * 3]))), [*map(as_stored, people)]
+
+
+def as_stored(person):
+    """A wholly Chinese name begins with the family name."""
+    login, email, first, last = person
+    return (login, email, "", last + first) if {first, last} <= set(CHINESE) - set(WESTERN) else person
 
 
 @pytest.mark.parametrize("examples", EXAMPLES)
