@@ -80,6 +80,19 @@ def test_without_a_connection_the_results_follow_the_text_and_buttons_say_why_th
     assert list_dimmed(page) == []
 
 
+def test_the_notice_and_the_search_for_a_remedy_follow_the_connection(page, editor):
+    start(editor, make_note(remedy=None, is_pending=True))
+    searching, notice = page.locator(".config-note .quiet-text"), page.locator(".config-notices .note")
+    expect(searching).to_be_visible()
+    page.evaluate("isLost.value = true")
+    expect(searching).to_have_count(0)
+    editor.press("Compare strategies")
+    expect(notice).to_be_visible()
+    page.evaluate("isLost.value = false")
+    expect(notice).to_have_count(0)
+    expect(searching).to_be_visible()
+
+
 def test_a_remedy_is_searched_only_for_the_selected_cell_and_a_failed_search_says_so(page, editor):
     start(editor, *(make_note(test, remedy=None, is_pending=True) for test in ("crash", "errors")))
     cells = page.locator(".edit-table td button")

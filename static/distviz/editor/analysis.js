@@ -63,6 +63,10 @@ export class Analysis {
     this.#cancel("open", "edit", "fix");
   }
 
+  get isOffline() {
+    return this.#connection.isLost.value;
+  }
+
   /** Whether a result is that of what the page shows now. Otherwise it must look outdated. */
   isCurrent(result) {
     return isSameInput(result?.input, this.#draft.state.value);

@@ -20,10 +20,11 @@ export function NoteBlock({ note, analysis, onApplied }) {
     analysis.apply(remedy.files, t("Remedy applied"));
     onApplied();
   };
+  const isSearching = is_pending && !analysis.isOffline;
   const retry = () => isCurrent && analysis.retryNote(note);
   return html`<div class="config-note" role="note" tabindex="-1" ...${markOutdated(!isCurrent)}>
     <p><b>${title}</b> ${text}</p>
-    ${is_pending && html`<p class="quiet-text">${t("Looking for a remedy…")}</p>`}
+    ${isSearching && html`<p class="quiet-text">${t("Looking for a remedy…")}</p>`}
     ${
       error &&
       html`<p>

@@ -26,6 +26,11 @@ export class Workspace {
     this.connection = connection;
     // The browser's question gives a save that is under way the time to finish.
     addEventListener("beforeunload", (event) => this.#writes > 0 && event.preventDefault());
+    effect(() => {
+      if (connection.isLost.value) return;
+      const unreachable = t("The server could not be reached.");
+      this.notices.value = this.notices.peek().filter((notice) => notice !== unreachable);
+    });
   }
 
   async start() {
