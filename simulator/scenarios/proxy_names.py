@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 from typing import TypeVar, cast
 
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.pool_documents import has_several_pools
 from simulator.scenarios.proxy_words import Aliases, find_aliases, hide_origin
 
 Json = TypeVar("Json")
@@ -33,6 +34,12 @@ def hide_names(document: ScenarioDocument) -> ScenarioDocument:
     if not (document.proxy or document.pools):
         return document
     return parse(drop_names(document.document()))
+
+
+def name_only_pool(document: ScenarioDocument) -> str:
+    """Empty if the scenario has several pools, or no names."""
+    names = document.proxy.names if document.proxy else None
+    return names.pool if names and not has_several_pools(document) else ""
 
 
 def list_aliases(raw: Mapping[str, object]) -> Aliases:

@@ -197,6 +197,19 @@ def test_a_stranger_sees_no_name_of_a_file_or_of_a_pool_with_a_log(owner, strang
 
 
 @pytest.mark.slow
+def test_only_the_owners_downloads_of_a_stress_test_name_its_pool(owner, stranger, tmp_path):
+    document = load("nginx", tmp_path, 0).document()
+    document.pop("pools", None)
+    document["proxy"]["names"]["pool"] = "quokka"
+    study = stress.compute(owner, {"document": document, **QUICK, "tests": ["none"], "strategies": ["random"]})["id"]
+    share_all()
+    for name in ("results.json", "results.csv", "report.html"):
+        own, shared = (client.get(f"{stress.STRESS_TESTS}{study}/{name}") for client in (owner, stranger))
+        assert "quokka" in read_body(own), name
+        assert shared.status_code == 200 and "quokka" not in read_body(shared), name
+
+
+@pytest.mark.slow
 def test_the_requests_keep_their_ids_and_gain_names_as_text(owner, tmp_path):
     document = load("nginx", tmp_path, 0).document() | {"duration_s": 2, "warm_up_s": 0}
     document["proxy"]["names"]["servers"] = ["=1+1", "server-0", "server-0"]

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property, partial
 from pkgutil import resolve_name
 from typing import Self, cast
@@ -16,6 +17,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.loads import Load
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import has_several_pools
+from simulator.scenarios.proxy_names import name_only_pool
 from simulator.studies.fix.exports.lanes import compare_runs
 from simulator.studies.fix.plan import Plan
 from simulator.studies.fix.request import read_request
@@ -112,7 +114,7 @@ class FixStudy(TaskStudy[Plan, Task, FixResult]):
 
     def conclude(self, results: Results) -> FixResult:
         """The fixes and their verdict, or the best so far, from any number of results."""
-        start = describe_start(self.document, self.plan)
+        start = replace(describe_start(self.document, self.plan), pool=name_only_pool(self.document))
         if SETUP not in results:
             return start
         setup = get_setup(results)

@@ -1,6 +1,7 @@
 """The stress test as a study, whatever its subject."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from pkgutil import resolve_name
 from typing import Self, cast
 
@@ -11,6 +12,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.loads import Load
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.pool_documents import has_several_pools
+from simulator.scenarios.proxy_names import name_only_pool
 from simulator.studies.stress.log_warnings import renew_log_warnings
 from simulator.studies.stress.plan import Plan
 from simulator.studies.stress.request import index_request, read_request
@@ -82,7 +84,7 @@ class StressStudy(TaskStudy[Plan, Task, StressResult]):
 
     def conclude(self, results: Results) -> StressResult:
         """The table and its verdict, from any number of results."""
-        return self._subject.describe(self.document, self.plan, results)
+        return replace(self._subject.describe(self.document, self.plan, results), pool=name_only_pool(self.document))
 
     def load(self, dumped: JsonValue) -> dict[Task, TaskResult]:
         """With the warnings of the log as it was read here."""

@@ -83,7 +83,7 @@ class FixResult:
     passed: whether the user's setup passes every test. is_solved: whether it or a fix does. Both are None without a verdict.
     product: the name of the proxy whose file can be patched, if any. progress: from 0 to 1; it never falls.
     log_lines: what to add to the proxy's configuration if its log lacks durations. Such a result has no tests and no rows.
-    inputs, missing_fact, untested, application: as in a stress test.
+    inputs, missing_fact, untested, application, pool: as in a stress test.
     unsafety: sentences on why a Deployment's rollout fails, also with the best fix; empty if it does not.
     """
 
@@ -120,6 +120,7 @@ class FixResult:
     untested: tuple[str, ...] = ()
     application: Application | None = None
     unsafety: str = ""
+    pool: str = ""
 
     def list_choices(self) -> tuple[Fix, ...]:
         """The fixes, and then the alternative."""

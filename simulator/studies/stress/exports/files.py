@@ -75,4 +75,5 @@ def _describe_cell(result: StressResult, row: StressRow, test: StressTest, cell:
         "mark": cell.mark,
         "cause": cell.cause,
         **({"dropped": cell.dropped, "assumptions": result.application.text} if result.application else {}),
+        **({"pool": result.pool} if result.pool else {}),
     }

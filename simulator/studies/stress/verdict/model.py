@@ -223,6 +223,7 @@ class StressResult:
     inputs: of the busiest pool. missing_fact: None unless a test is undecided. `passed` is then None too, unless another test fails.
     untested: with several pools, sentences on those that have no row. The report has them among its warnings.
     application: None without a Deployment. rollouts: the verdict on each Deployment's, by the key of its row.
+    pool: its name, if there is only one and the viewer may see it.
     """
 
     subject: Literal["strategies", "components", "pools"]
@@ -250,6 +251,7 @@ class StressResult:
     untested: tuple[str, ...] = ()
     application: Application | None = None
     rollouts: Mapping[str, RolloutVerdict] = field(default_factory=dict)
+    pool: str = ""
 
     def document(self, translate: Callable[[str], str] = gettext) -> dict[str, JsonValue]:
         """The result as JSON, by default in the active language."""
