@@ -2,9 +2,11 @@
 
 from collections.abc import Iterable, Iterator
 from io import BytesIO
+from pathlib import Path
 
 from simulator.importers.proxies.haproxy import syntax as haproxy_syntax
 from simulator.importers.proxies.haproxy import typos as haproxy_typos
+from simulator.importers.proxies.kubernetes import typos as kubernetes_typos
 from simulator.importers.proxies.nginx import typos as nginx_typos
 from simulator.importers.proxies.nginx.includes import Includes
 from simulator.importers.proxies.redaction import UNREADABLE
@@ -14,7 +16,7 @@ from simulator.importers.proxies.setup import ProxySetup
 from simulator.importers.proxies.source import MAIN, text_of
 from simulator.importers.proxies.typos import Typo, Wordings
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.proxy_origin import Finding
+from simulator.scenarios.proxy_origin import Finding, ProductKey
 
 TYPO_REASONS = ("unknown", "unreadable")
 _MAX_WRITTEN = 100
@@ -22,7 +24,7 @@ _MAX_WRITTEN = 100
 
 def list_typos(setup: ProxySetup) -> list[Typo]:
     """Each once. Their lines count through the joined files of a folder, like those of a Selection."""
-    of_lines = {_identify(typo.finding): typo for typo in _check_lines(setup)}
+    of_lines = {_identify(typo.finding): typo for typo in check_lines(setup.product, setup.files, setup.include_root)}
     reported = {(_identify(typo.finding), typo.finding.directive): typo for pool in setup.list_pools() for typo in _list_reported(pool)}
     typos = []
     for (identity, directive), typo in reported.items():
@@ -44,16 +46,15 @@ def list_wordings(setup: ProxySetup, typos: Iterable[Typo]) -> Wordings:
     return {warning: Phrase(warning.template, **warning.values | {"directive": written}) for warning, written in warnings}
 
 
-def _check_lines(setup: ProxySetup) -> Iterator[Typo]:
-    """The other products have none beyond their reports."""
-    if setup.product == "nginx":
-        yield from nginx_typos.list_typos(Includes(_read_main(setup), setup.include_root, setup.files).tree())
-    elif setup.product == "haproxy":
-        yield from haproxy_typos.list_typos(haproxy_syntax.parse(_read_main(setup))[0])
-
-
-def _read_main(setup: ProxySetup) -> str:
-    return text_of(BytesIO(setup.files[MAIN]))
+def check_lines(product: ProductKey | None, files: dict[str, bytes], include_root: Path | None) -> Iterator[Typo]:
+    """The typos that show without reading any pool. The other products have none beyond their reports. Raises Mistake."""
+    text = text_of(BytesIO(files[MAIN]))
+    if product == "nginx":
+        yield from nginx_typos.list_typos(Includes(text, include_root, files).tree())
+    elif product == "haproxy":
+        yield from haproxy_typos.list_typos(haproxy_syntax.parse(text)[0])
+    elif product == "kubernetes":
+        yield from kubernetes_typos.list_typos(text)
 
 
 def _list_reported(pool: ProxySetup) -> Iterator[Typo]:

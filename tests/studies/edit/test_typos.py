@@ -5,12 +5,14 @@ import pytest
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.editor.marks import describe_marks, locate_error, name_wrong_words
+from simulator.studies.edit.editor.scheduler import describe_error
 from simulator.studies.edit.exports.markdown import as_markdown
 from simulator.studies.edit.exports.sarif import as_sarif
 from simulator.studies.edit.verdict.result import describe_comparison
 from simulator.studies.edit.verdict.unsimulated import list_unsimulated
 from tests.importers.proxies import test_typos as samples
 from tests.studies.edit.comparing import SHOP, make_version, read_base, run_comparison
+from tests.studies.edit.manifests import INGRESS, ROUTE, SAFE
 
 pytestmark = pytest.mark.slow
 
@@ -104,3 +106,36 @@ def test_an_error_of_the_whole_edit_is_at_the_line_that_causes_it(base, path, ol
     with pytest.raises(Mistake) as raised:
         Comparison(read_base(base), version, {})
     assert locate_error(raised.value, version) == (path, line)
+
+
+MANIFESTS = SAFE.replace(ROUTE, INGRESS)
+
+
+@pytest.mark.parametrize(
+    ("text", "old", "new", "word"),
+    [
+        (samples.NGINX.replace("proxy_pass http://shop;", "", 1), "proxy_pass ", "proxy_pas ", "proxy_pas"),
+        (samples.HAPROXY, "default_backend be_web", "default_backend be_wbe", "be_wbe"),
+        (samples.HAPROXY, "frontend web", "fronted web", "fronted"),
+        (MANIFESTS, "preStop:", "prestop:", "prestop"),
+        (MANIFESTS, "image:", "imagee:", "imagee"),
+        (MANIFESTS, "kind: Ingress", "kind: Ingres", "Ingres"),
+        (MANIFESTS, "replicas:", "replica:", "replica"),
+        (MANIFESTS, "readinessProbe:", "readynessProbe:", "readynessProbe"),
+        (MANIFESTS, " seconds:", " second:", "second"),
+    ],
+    ids=lambda value: value[:20],
+)
+def test_the_editor_names_a_misspelt_word_at_its_line_with_or_without_an_error(text, old, new, word):
+    base, edited = read_base(text), text.replace(old, new)
+    try:
+        (shown,) = describe_marks(Comparison(base, make_version(edited), {}).edited)["marks"]["typos"]["main.conf"]
+    except Mistake as error:
+        shown = describe_error(error, {"files": {"main.conf": edited}})
+    assert shown["line"] == text.count("\n", 0, text.index(old)) + 1 and f"{word}:" in shown["message"]
+
+
+@pytest.mark.parametrize("added", ["hostnameOverride: a", "hostIPC: false", "nodeSelector: {volume: a, image: b}"])
+def test_a_valid_field_that_is_not_listed_is_no_typo(added):
+    text = MANIFESTS.replace("      containers:", f"      {added}\n      containers:")
+    assert added in text and samples.list_typos(samples.read(text)) == []

@@ -46,14 +46,18 @@ class Version(NamedTuple):
 
     def read(self, upstream: str | None = None) -> ProxySetup:
         """Raises Mistake."""
+        files, root = self.arrange_files()
+        return read_files(files, upstream, root)
+
+    def arrange_files(self) -> tuple[dict[str, bytes], Path | None]:
+        """The files as the readers take them, and the root of their includes. Raises Mistake."""
         contents = {path: text.encode(errors="replace") for path, text in self.texts.items()}
         if not (self.main or self.home):
-            files, top = unpack_uploads([(path, BytesIO(content)) for path, content in contents.items()])
-            return read_files(files, upstream, top)
+            return unpack_uploads([(path, BytesIO(content)) for path, content in contents.items()])
         root = Path(f"{UPLOAD}{self.home}")
         contents |= {f"{folder}/{FOLDER_MARK}": b"" for folder in self.folders}
         files = {f"{root}/{path}": content for path, content in contents.items() if path != self.main}
-        return read_files({MAIN: contents[self.main]} | files if self.main else read_folder(root, files), upstream, root)
+        return {MAIN: contents[self.main]} | files if self.main else read_folder(root, files), root
 
     def list_used(self) -> list[str]:
         """The paths of the files that the proxy reads, apart from `main`. Raises Mistake."""

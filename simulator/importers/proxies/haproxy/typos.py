@@ -7,10 +7,18 @@ from simulator.importers.proxies import redaction
 from simulator.importers.proxies.haproxy import vocabulary
 from simulator.importers.proxies.haproxy.syntax import PROXIES, Line, Section
 from simulator.importers.proxies.reasons import finding
-from simulator.importers.proxies.redaction import OMITTED
+from simulator.importers.proxies.redaction import OMITTED, UNREADABLE
 from simulator.importers.proxies.selection import Words
 from simulator.importers.proxies.source import MAIN
-from simulator.importers.proxies.typos import Typo, find_wrong_words, has_unreadable
+from simulator.importers.proxies.typos import Typo, find_wrong_words, has_unreadable, is_near_miss
+
+_COMMON = (
+    *("log", "log-format", "log-tag", "errorfile", "errorfiles", "errorloc", "monitor-uri"),
+    *(f"option {name}" for name in ("httplog", "httpslog", "tcplog", "dontlognull", "log-health-checks", "forwardfor", "forwarded")),
+    *(f"timeout {name}" for name in ("client", "client-fin", "http-request", "http-keep-alive")),
+)
+"""Keys whose misspellings match a wildcard of `vocabulary.UNRELATED`."""
+_CHECK_ACTIONS = ("comment", "connect", "disable-on-404", "expect", "send", "send-binary", "send-lf", "send-state")
 
 
 def list_typos(sections: Sequence[Section]) -> Iterator[Typo]:
@@ -24,8 +32,10 @@ def list_typos(sections: Sequence[Section]) -> Iterator[Typo]:
 def _check_line(line: Line, backends: Collection[str]) -> Typo | None:
     words = vocabulary.normalized(line.words)
     key, argument = vocabulary.key(words), "".join(words[1:2])
-    if key not in vocabulary.REPORTED and not vocabulary.UNRELATED.fullmatch(key):
+    if key not in vocabulary.REPORTED and (not vocabulary.UNRELATED.fullmatch(key) or is_near_miss(key, _COMMON)):
         return _build_typo(line, "unknown", [redaction.keyword(word) for word in key.split()[:2]], [key])
+    if key in ("http-check", "tcp-check") and is_near_miss(argument, _CHECK_ACTIONS):
+        return _build_typo(line, "unknown", [key, UNREADABLE], [key, argument])
     if key in ("use_backend", "default_backend") and argument not in backends and not re.search("[%$]", argument):
         return _build_typo(line, "defined_elsewhere", [key, OMITTED], [key, argument])
     stored = vocabulary.redacted(words)

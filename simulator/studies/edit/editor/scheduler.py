@@ -20,7 +20,7 @@ from simulator.reports.language import gettext
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.editor.bodies import read_version
 from simulator.studies.edit.editor.kinds import SEARCHES, supersedes
-from simulator.studies.edit.editor.marks import locate_error
+from simulator.studies.edit.editor.marks import blame_typo, locate_error
 from simulator.studies.edit.editor.session import Allowance, Body, Session
 
 Message = dict[str, object]
@@ -123,7 +123,9 @@ def describe_error(error: Mistake, body: Body | None = None) -> ErrorObject:
     """In the active language. body: that of the request, in whose files the error may be."""
     place = None
     with suppress(Mistake):  # the request has no valid files
-        place = locate_error(error, read_version(body or {}))
+        version = read_version(body or {})
+        place = locate_error(error, version)
+        error = blame_typo(error, version)
     file, line = place or (None, None)
     return ErrorObject(message=error.say(gettext), field=error.field, status=error.status, file=file, line=line)
 
