@@ -28,7 +28,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.rendering.told import in_language
-from simulator.runs import Mistake, access
+from simulator.runs import Mistake, access, shelf
 from simulator.runs.access import Who
 from simulator.runs.hunts.creation import create_hunt, proposed_hunt
 from simulator.runs.studies.admission import cancel_study
@@ -37,7 +37,6 @@ from simulator.runs.runs.creation import create_run
 from simulator.runs.models import Hunt, Scenario
 from simulator.runs.gallery.search import matching
 from simulator.runs.my_work.grouping import join
-from simulator.scenarios.document import parse
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.hunts import presentation as hunt_presentation
@@ -74,7 +73,7 @@ def new(request: HttpRequest):
         offered = choices(who, "hunt-new", lambda system: system["properties"])
         return render(request, "hunt_new.html", {"scenario": None, "form": None, "choices": offered, "page_data": data_of(request)})
     edited = request.POST.get("document", "")
-    document = parse(edited).document() if edited else redacted_document(before or row, who)
+    document = shelf.parsed(edited).document() if edited else redacted_document(before or row, who)
     system = shown.system(document["system"])
     proposal = proposed_hunt(document, before, request.GET.get("faulty"))
     values, refused = None, ""

@@ -3,7 +3,6 @@
 from uuid import UUID, uuid4
 
 from django.urls import reverse
-from pydantic import BaseModel, ConfigDict
 from rest_framework import serializers
 from rest_framework.request import Request
 from rest_framework.response import Response
@@ -12,42 +11,14 @@ from simulator.runs.access import Who, can_see, mine, needs_create
 from simulator.runs.disk.failures import with_reserve
 from simulator.runs.models import Run
 from simulator.runs.my_work.diagrams import Edit, find_diagram, find_drawn, is_latest, save_diagram
+from simulator.runs.my_work.drawn_document import check_drawn
 from simulator.runs.my_work.grouping import DIAGRAMS
 from simulator.runs.my_work.models import Diagram
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.revisions import revision_of
-from simulator.scenarios.checked import checked as checked_model
-from simulator.scenarios.content import Line
 from simulator.stage.data import JsonObject
 from simulator.web import lookup
 from simulator.web.api.base import Api, checked
-
-
-class _Open(BaseModel):
-    model_config = ConfigDict(extra="allow")
-
-
-class _Component(_Open):
-    name: str
-    kind: str
-
-
-class _Config(_Open):
-    parts: list[_Component]
-
-
-class _Action(_Open):
-    kind: str
-    target: str = ""
-
-
-class _Drawn(_Open):
-    """The least that lets a canvas and a thumbnail be drawn. Any setting may be invalid."""
-
-    title: Line
-    config: _Config
-    actions: list[_Action]
-    positions: dict[str, tuple[float, float]] = {}
 
 
 class DiagramEdit(serializers.Serializer):
@@ -68,7 +39,7 @@ class DiagramDocument(Api):
     def put(self, request: Request, id: UUID) -> Response:
         """Save it. The response has its addresses from now on, because another tab may have begun it under another id."""
         wanted = checked(DiagramEdit, request)
-        checked_model(_Drawn, wanted["document"], "document")
+        check_drawn(wanted["document"])
         run, origin = (_find_run(wanted[name], self.who) for name in ("run", "origin"))
         edit = Edit(wanted["document"] | {"system": DIAGRAMS}, run, wanted["is_simulated"], origin, wanted["revision"])
         diagram = save_diagram(id, edit, self.who)
