@@ -41,5 +41,7 @@ def _find_cause(baseline: Baseline, version: Version, error: Mistake) -> Positio
     if index == len(parts) or read_error([parts[index]]):
         return None
     cause = parts[index]
-    lines = cause.new or wholes[cause].new  # a misspelt keyword is one line removed and another added
+    whole = wholes[cause]  # a misspelt keyword is one line removed and another added
+    unchanged = {line.text for line in whole.old}  # a misspelt kind changes the meaning of its whole document
+    lines = [line for line in cause.new or whole.new if line.text not in unchanged] or cause.new or whole.new
     return cause.path, lines[0].number if lines else max(1, cause.after)

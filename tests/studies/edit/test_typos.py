@@ -80,6 +80,14 @@ def test_a_typo_is_marked_and_is_not_grey(product, old, new, word):
     assert typo["line"] == line and word in typo["message"]
     assert marks["grey"]["main.conf"] and line not in marks["grey"]["main.conf"]
     assert [part.risk for part in list_unsimulated(comparison)][:1] == ["invalid"]
+    assert line not in [place.line for part in list_unsimulated(comparison) for place in part.lines]
+
+
+def test_a_typo_leads_the_verdict_also_if_it_makes_tests_worse():
+    base = read_base(MANIFESTS, tests=["deploy"])
+    result = describe_comparison(run_comparison(base, MANIFESTS.replace("readinessProbe:", "readynessProbe:")))
+    assert any(finding.change == "worse" for finding in result.findings)
+    assert result.detail.startswith(next(part.text for part in result.unsimulated if part.risk == "invalid"))
 
 
 def test_only_the_editor_names_the_wrong_word():
@@ -120,6 +128,7 @@ MANIFESTS = SAFE.replace(ROUTE, INGRESS)
         (MANIFESTS, "preStop:", "prestop:", "prestop"),
         (MANIFESTS, "image:", "imagee:", "imagee"),
         (MANIFESTS, "kind: Ingress", "kind: Ingres", "Ingres"),
+        (MANIFESTS, "kind: Service\n", "kind: Servise\n", "Servise"),
         (MANIFESTS, "replicas:", "replica:", "replica"),
         (MANIFESTS, "readinessProbe:", "readynessProbe:", "readynessProbe"),
         (MANIFESTS, " seconds:", " second:", "second"),

@@ -16,6 +16,7 @@ _CHECKS = (N_("{count} check"), N_("{count} checks"))
 _BETTER = N_("your edit improves {better}")
 _WORSE = N_("your edit makes {worse} worse")
 _BOTH = N_("your edit improves {better} and makes {worse} worse")
+_INVALID_AND_WORSE = N_("your edit has a line that may be invalid, and makes {worse} worse")
 _RISKS = {
     "unrouted": N_("your edit takes requests away from their pool, which is not simulated"),
     "invalid": N_("your edit has a line that may be invalid"),
@@ -65,6 +66,8 @@ def _judge_changes(result: EditResult) -> Verdict:
         severity = Severity.WARNING if better and first.test != NO_FAULT and not first.counts_drops else Severity.FAILURE
     shown = next((finding for finding in result.findings if not finding.is_check), None)
     focus = (shown.pool, shown.test) if shown else _judge_configuration(result).focus
+    if typo := next((part.text for part in result.unsimulated if part.risk == "invalid"), ""):
+        return Verdict(Phrase(_INVALID_AND_WORSE, worse=worse), joined(typo, _summarise(first)), severity, focus)
     caveat = next((part.text for part in result.unsimulated if part.risk or not worse), "")
     return Verdict(claim, joined(_summarise(first), caveat), severity, focus)
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from simulator.engine.words import N_
+from simulator.importers.proxies.edits.paths import Paths
 from simulator.importers.proxies.report import MAX_WARNINGS, warnings_in
 from simulator.importers.proxies.typo_search import TYPO_REASONS, write_warning
 from simulator.importers.proxies.typos import Typo
@@ -34,8 +35,10 @@ def list_unsimulated(comparison: Comparison) -> Iterator[Unsimulated]:
     yield from (Unsimulated(text, risk="invalid") for text in _warn_of_typos(base, edited))
     for name in edited.added:
         yield Unsimulated(Phrase(_ADDED, pool=name))
+    paths = Paths(edited.version)
+    typos = {paths.locate(typo.path, typo.finding.lines[0]) for typo in _list_new_typos(base, edited)}
     for template, hunks in ((_LINES, comparison.suspects.unsimulated), (_UNSORTED, comparison.suspects.unsorted)):
-        if places := list_places(sorted(hunks)):
+        if places := tuple(place for place in list_places(sorted(hunks)) if (place.file, place.line) not in typos):
             yield Unsimulated(Phrase(template, lines=name_places(places, len(edited.version.texts) > 1)), places)
     added = [found for found in _list_added(comparison) if found.reason not in (*_OF_FRONT_END, *TYPO_REASONS)]
     yield from map(Unsimulated, dict.fromkeys(warnings_in(added)))
@@ -51,13 +54,16 @@ def warn_of_front_ends(comparison: Comparison) -> list[str]:
     return [*warnings_in([found for found in _list_added(comparison) if found.reason in _OF_FRONT_END][:1])]
 
 
-def _warn_of_typos(base: Variant, edited: Variant) -> list[str]:
-    """Those that the base does not have. Of many with the same words, the first stands for all."""
+def _list_new_typos(base: Variant, edited: Variant) -> list[Typo]:
     known = {(typo.written, typo.finding.reason) for typo in base.typos}
+    return [typo for typo in edited.typos if (typo.written, typo.finding.reason) not in known]
+
+
+def _warn_of_typos(base: Variant, edited: Variant) -> list[str]:
+    """Of many with the same words, the first stands for all."""
     added: dict[str, Typo] = {}
-    for typo in edited.typos:
-        if (typo.written, typo.finding.reason) not in known:
-            added.setdefault(typo.written, typo)
+    for typo in _list_new_typos(base, edited):
+        added.setdefault(typo.written, typo)
     return [write_warning(edited.setup, typo) for typo in list(added.values())[:MAX_WARNINGS]]
 
 
