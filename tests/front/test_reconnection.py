@@ -25,3 +25,24 @@ COUNT_CONNECTIONS = """async (hidden) => {
 def test_only_a_tab_that_becomes_visible_reconnects_at_once(page, site, hidden, connections):
     page.goto(f"{site}/tests/front/charts/blank.html?patched")  # no later test gets this document
     assert page.evaluate(COUNT_CONNECTIONS, hidden) == connections
+
+
+GO_OFFLINE = """async () => {
+  const { Socket } = await import("/static/distviz/lib/socket.js");
+  window.WebSocket = class {
+    static OPEN = 1;
+    readyState = 1;
+    close() {}
+  };
+  const states = [];
+  const socket = new Socket("/ws/", { onOpen() {}, onState: (state) => states.push(state) });
+  await Promise.resolve();
+  dispatchEvent(new Event("offline"));
+  socket.close();
+  return states;
+}"""
+
+
+def test_a_socket_that_stays_open_without_a_network_counts_as_lost(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html?patched")
+    assert page.evaluate(GO_OFFLINE) == ["connecting", "live", "reconnecting"]

@@ -32,6 +32,7 @@ export class Socket {
     this.closed = false;
     this.#open();
     addEventListener("online", () => this.#hurry());
+    addEventListener("offline", () => this.#abandon());
     document.addEventListener("visibilitychange", () => document.hidden || this.#hurry());
   }
 
@@ -114,6 +115,14 @@ export class Socket {
     this.handlers.onState("reconnecting", this.failures);
     const wait = Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (this.failures - 1));
     this.timer = setTimeout(() => this.#open(), wait * (0.75 + Math.random() / 2));
+  }
+
+  /** Without a network, a socket stays open and silent, and even closing it waits for the server. */
+  #abandon() {
+    if (this.socket.readyState !== WebSocket.OPEN) return;
+    this.socket.onclose = this.socket.onmessage = null;
+    this.socket.close();
+    this.#lost();
   }
 
   #hurry() {
