@@ -65,8 +65,8 @@ def lost_fields(before, now, path: str = "") -> list[str]:
     if isinstance(before, list) and isinstance(now, list):
         pairs = zip(before, now, strict=False)
         if path.endswith("findings"):  # each kind has its own evidence, and their order depends on the results
-            by_kind = {finding["kind"]: finding for finding in now}
-            pairs = [(old, by_kind[old["kind"]]) for old in before if old["kind"] in by_kind]
+            by_kind = {finding.get("kind"): finding for finding in now}  # those of an edit are all alike
+            pairs = [(old, by_kind[old.get("kind")]) for old in before if old.get("kind") in by_kind]
         return sorted({found for old, new in pairs for found in lost_fields(old, new, path)})
     if isinstance(before, dict) and isinstance(now, dict):
         fields = {} if DEPENDS_ON_RESULTS.search(path) else before

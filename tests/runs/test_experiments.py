@@ -387,9 +387,9 @@ def test_a_cell_becomes_a_run_at_its_worst_moment(start, who, work):
 @pytest.mark.proof
 def test_a_cell_can_be_looked_at_whole(start, work):
     experiment = finished(start(), work)
-    said = cell_json(experiment.cells.select_related("experiment").get(number=0))
+    said = cell_json(experiment.cells.select_related("experiment").get(number=0), Who())
     assert [one["seed"] for one in said["replications"]] == [1, 2, 3, 4]
     assert said["config"]["strategy"]["name"] == "random" and len(said["tail"]["ms"]) == len(said["tail"]["share"]) > 20
-    unstable = cell_json(experiment.cells.select_related("experiment").get(number=2))
+    unstable = cell_json(experiment.cells.select_related("experiment").get(number=2), Who())
     assert unstable["stable"] is False and unstable["latency_ms"] is None and unstable["tail"] == {"ms": [], "share": []}
     assert unstable["stability"].startswith("Unstable")
