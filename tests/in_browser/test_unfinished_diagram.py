@@ -36,6 +36,7 @@ def test_an_unfinished_diagram_survives_a_reload_and_goes_to_another_browser_and
     assert never_run["runs"] == [] and [list_names(diagram) for diagram in never_run["diagrams"]] == [["queue"]]
 
     reader.get_by_role("link", name="Open: My system").click()
+    expect(part(reader, "queue")).to_be_visible()
     add(reader, "Clients", "Service")
     run = edited(reader, lambda: connect(reader, "users", "service"))
     expect_saved(reader)
