@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.editor_notes import make_note
 from tests.front.editor_page import FILES, LOG, EditorPage, compute_result, drop
-from tests.front.test_editor_page import make_note
 
 pytestmark = pytest.mark.proof
 

@@ -4,23 +4,16 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.accessibility import barriers
+from tests.front.editor_notes import REMEDIED, make_note
 from tests.front.editor_page import FILES, LOG, MAIN, SYNTAX_ERROR, EditorPage, compute_result, drop, paste
 from tests.studies.edit.comparing import SHOP
 
 pytestmark = pytest.mark.proof
 
-REMEDIED = {"nginx.conf": MAIN + "# one\n", "sites/shop.conf": SHOP.replace("5s", "1s")}
-REMEDY = {"lines": ["proxy_connect_timeout 1s;"], "outcome": "Gives 2 %.", "files": REMEDIED}
-
 
 @pytest.fixture
 def editor(page, site):
     return EditorPage(page, site)
-
-
-def make_note(test="crash", **changes):
-    place = {"pool": compute_result()["rows"][0]["key"], "test": test, "file": "sites/shop.conf", "line": 9}
-    return place | {"title": "<b>Crash</b>", "text": "It waits.", "remedy": REMEDY} | changes
 
 
 def test_pasted_text_is_the_original_and_edits_follow(page, editor):

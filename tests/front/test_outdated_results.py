@@ -10,8 +10,8 @@ from playwright.sync_api import Page, expect
 from tests.front import fix_results, stress_results
 from tests.front.fake_stage import FakeStage
 from tests.front.site import Site
-from tests.front.test_pool_states import GUESSES
 from tests.front.test_stage import PLAIN, box_of
+from tests.front.traffic_guesses import GUESSES
 
 pytestmark = pytest.mark.slow
 

@@ -7,11 +7,12 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from simulator.studies.stress.verdict.model import Input, MissingFact, RouteResult, Value
+from simulator.studies.stress.verdict.model import Input, RouteResult, Value
 from tests.front import fix_results, stress_results
 from tests.front.fix_results import FIX_A, FIX_B, make_row, record_posts
 from tests.front.site import Answer, Site
 from tests.front.stress_results import FINISHED, describe, open_page, record_starts
+from tests.front.traffic_guesses import GUESSES, RATE, WORKERS
 
 pytestmark = pytest.mark.slow
 
@@ -38,13 +39,6 @@ FIXED_POOLS = replace(
     checks=(),
     check_rows=(),
 )
-RATE = Input("rate_per_s", "--rate", 30, 30, 30, False, "30 requests/s")
-WORKERS = Input("workers", "--workers", 4, 2, 200, True, "4 workers")
-GUESSES = {
-    "inputs": (RATE, WORKERS),
-    "missing_fact": MissingFact("workers", "--workers", ("slow",), "State it with --workers."),
-    "caveat": "It is close. State it with --workers.",
-}
 
 
 def find_button(page: Page, name: str) -> Locator:

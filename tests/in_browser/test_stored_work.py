@@ -2,7 +2,6 @@
 
 import json
 import re
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
@@ -14,6 +13,7 @@ from tests.in_browser.conftest import SERVER
 from tests.in_browser.example_links import DOCUMENT, LANES, link_with
 from tests.in_browser.native import Worker
 from tests.in_browser.stage import act, linked_id
+from tests.in_browser.work_files import FILL_STORAGE, downloaded, upload
 
 pytestmark = pytest.mark.proof
 
@@ -21,9 +21,6 @@ RAFT = "scenario-raft-first-election.html"
 MARKUP = "<img src=x onerror=alert(1)>"
 DRAFT = {"exercise": "build-lin-kv", "title": "Key-value store", "source": "print(1)\n", "test": 0, "seed": None, "flags": ""}
 PROGRESS = {"answers": {}, "scenarios": ["raft-first-election"], "challenges": ["raft-bug"]}
-FILL_STORAGE = """() => {
-  for (let size = 1 << 22, key = 0; size; key += 1) try { localStorage.setItem(key, "x".repeat(size)); } catch { size >>= 1; }
-}"""
 
 
 @pytest.fixture
@@ -37,19 +34,6 @@ def visitor(browser, stack):
 def work(*titles, **more):
     runs = [{"link": link_with(seed=seed), "title": title, "touched": seed} for seed, title in enumerate(titles, 1)]
     return {"format": "distviz-work/1", "runs": runs} | more
-
-
-def upload(page, content, encoding="utf-8"):
-    text = content if isinstance(content, str) else json.dumps(content, ensure_ascii=False)
-    page.wait_for_load_state("networkidle")
-    page.locator("[data-import]").set_input_files({"name": "work.json", "mimeType": "application/json", "buffer": text.encode(encoding)})
-    return page.locator("ul.messages")
-
-
-def downloaded(page, button):
-    with page.expect_download() as download:
-        page.get_by_role("button", name=button).click()
-    return Path(download.value.path()).read_bytes()
 
 
 def share_dialog(page):

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.front.canvas import add, connect, part
-from tests.in_browser.test_stored_work import FILL_STORAGE, downloaded, upload
+from tests.in_browser.work_files import FILL_STORAGE, downloaded, upload
 from tests.in_browser.workbench import edited, setting, start
 
 pytestmark = [pytest.mark.proof, pytest.mark.usefixtures("either_engine")]

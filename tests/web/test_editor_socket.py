@@ -4,7 +4,6 @@ import asyncio
 import json
 import os
 import signal
-from contextlib import asynccontextmanager
 from dataclasses import replace
 
 import pytest
@@ -16,49 +15,14 @@ from simulator.runs.jobs.pool import ProcessPool
 from simulator.runs.jobs.process import JobProcess
 from simulator.web.socket import active_accounts, consumer, uploads
 from simulator.web.socket import editor as socket
-from tests.studies.edit.comparing import QUICK, SHOP, compare
-from tests.web.browser import PATIENCE_S, Browser, opened
+from tests.studies.edit.comparing import SHOP, compare
+from tests.web.browser import PATIENCE_S, opened
+from tests.web.editor_visits import SMALL, visit
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
-SMALL = QUICK | {"tests": ["none", "crash"]}
 ENDLESS = {"tests": ["none"], "seeds": 100, "fault_s": 5000}
 HASTY = SHOP.replace("read_timeout 10s", "read_timeout 50ms")
-
-
-class Page(Browser):
-    async def send(self, number, kind, text=SHOP, is_repeat=False, **more):
-        body = json.dumps({"files": {"main.conf": text}, **more}).encode()
-        for start in range(0, len(body), socket.PART_BYTES):
-            await self.wire.send_to(bytes_data=body[start : start + socket.PART_BYTES])
-        await self.say(do="ask", id=number, kind=kind, is_repeat=is_repeat)
-
-    async def hear_end(self, number):
-        """The last message of a request, or the end of the process."""
-        while "reply" in (heard := await self.hear()) or heard.get("id", number) != number:
-            pass
-        return heard
-
-    async def hear_result(self, number, stage):
-        while True:
-            heard = await self.hear()
-            assert "reply" in heard or heard.get("done"), heard
-            if heard["id"] == number and heard.get("reply", {}).get("result", {}).get("stage") == stage:
-                return heard["reply"]["result"]
-
-    async def open(self, text=SHOP, conditions=SMALL, **more):
-        await self.send(1, "open", text, conditions=conditions, **more)
-        return await self.hear_end(1)
-
-
-@asynccontextmanager
-async def visit(client, **headers):
-    wire = opened(client, path="/ws/editor/", **headers)
-    assert (await wire.connect(PATIENCE_S))[0]
-    try:
-        yield Page(wire)
-    finally:
-        await wire.disconnect()
 
 
 def converse(client, talk, **headers):

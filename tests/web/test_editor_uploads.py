@@ -9,7 +9,7 @@ from simulator.runs import access
 from simulator.runs.editors.editor import Editor
 from simulator.web.socket import editor as socket
 from simulator.web.socket import uploads
-from tests.web.test_editor_socket import visit
+from tests.web.editor_visits import visit
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

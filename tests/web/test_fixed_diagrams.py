@@ -4,9 +4,9 @@ import pytest
 
 from simulator.runs.models import Experiment, Run, Scenario
 from simulator.runs.shelf import parsed
+from tests.web.diagram_tabs import QUEUE, Tab, drawn
+from tests.web.making_work import alone, post  # noqa: F401  `alone` is a fixture
 from tests.web.my_work import rows
-from tests.web.test_diagrams import QUEUE, Tab, drawn
-from tests.web.test_my_work import alone, post  # noqa: F401  `alone` is a fixture
 
 pytestmark = pytest.mark.slow
 

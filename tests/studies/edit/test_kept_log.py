@@ -8,7 +8,7 @@ from simulator.importers.logs import pools
 from simulator.importers.proxies.log_routing import LogRouting
 from simulator.studies.edit.editor.scheduler import Scheduler
 from tests.studies.edit.comparing import SHOP, compare, write_log
-from tests.studies.edit.test_scheduler import HASTY, LOG, SMALL, ask, drain, files, list_results, open_shop
+from tests.studies.edit.scheduling import HASTY, LOG, SMALL, ask, drain, files, list_results, open_shop
 
 pytestmark = pytest.mark.slow
 

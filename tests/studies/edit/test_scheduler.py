@@ -1,7 +1,6 @@
 """An editor's requests: their order, who cancels whom, their errors, and that the numbers are those of a direct comparison."""
 
 import json
-from base64 import b64encode
 from itertools import pairwise
 
 import pytest
@@ -12,41 +11,10 @@ from simulator.studies.edit.editor.scheduler import Scheduler
 from simulator.studies.edit.editor.session import Allowance, Session
 from simulator.studies.fix.balancer import offers
 from simulator.studies.stress.balancer import cells
-from tests.studies.edit.comparing import QUICK, SHOP, compare, write_log
+from tests.studies.edit.comparing import SHOP, compare, write_log
+from tests.studies.edit.scheduling import HASTY, LOG, SMALL, ask, drain, files, list_results, open_shop
 
 pytestmark = pytest.mark.slow
-
-SMALL = QUICK | {"tests": ["none", "crash"]}
-HASTY = SHOP.replace("read_timeout 10s", "read_timeout 50ms")
-LOG = {"name": "access.csv", "content": b64encode(write_log()).decode()}
-
-
-def files(text):
-    return {"files": {"main.conf": text}}
-
-
-def drain(scheduler):
-    """Until it is idle, or a comparison is done: the notes that follow have their own tests."""
-    messages = []
-    while scheduler.is_busy:
-        if message := scheduler.step():
-            messages.append(message)
-            if message.get("reply", {}).get("result", {}).get("stage") == "done":
-                scheduler.cancel(message["id"])
-    return messages
-
-
-def ask(scheduler, kind, body):
-    scheduler.ask(1, kind, body)
-    return drain(scheduler)
-
-
-def open_shop(scheduler, text=SHOP, log=None, **conditions):
-    return ask(scheduler, "open", files(text) | {"log": log, "conditions": SMALL | conditions})[-1]
-
-
-def list_results(messages):
-    return [message["reply"]["result"] for message in messages if "result" in message.get("reply", {})]
 
 
 def write_pools(count):

@@ -10,7 +10,7 @@ from simulator.studies.edit.exports.markdown import as_markdown
 from simulator.studies.edit.exports.sarif import as_sarif
 from simulator.studies.edit.verdict.result import describe_comparison
 from simulator.studies.edit.verdict.unsimulated import list_unsimulated
-from tests.importers.proxies import test_typos as samples
+from tests.importers.proxies import typo_samples as samples
 from tests.studies.edit.comparing import SHOP, make_version, read_base, run_comparison
 from tests.studies.edit.manifests import INGRESS, ROUTE, SAFE
 
