@@ -1,12 +1,10 @@
 """The promises that each acceptor has made, for the invariants of Paxos and Multi-Paxos. A crash does not release an acceptor from them."""
 
-from typing import Any
-
 from simulator.engine.world import World
 from simulator.parts.ballot import Ballot
 
 
-def track_promise(world: World[Any], promised: Ballot | None) -> Ballot | None:
+def track_promise(world: World[object], promised: Ballot | None) -> Ballot | None:
     """Record `promised`, the field of this event's acceptor, and return the highest ballot that it has ever promised.
 
     Call it whenever that field or the node's health changes. A promise counts whether or not a proposer receives it.

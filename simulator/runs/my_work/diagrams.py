@@ -5,7 +5,7 @@ A diagram need not be a valid scenario. Its runs, and the scenario as which it w
 
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any
+from typing import cast
 from uuid import UUID
 
 from django.db import transaction
@@ -26,6 +26,7 @@ from simulator.runs.shelf import change_scenario
 from simulator.runs.write_turns import write_turn
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import bare
+from simulator.stage.data import JsonObject
 
 SUPERSEDED = N_("This diagram has a newer version.")
 
@@ -37,7 +38,7 @@ class Edit:
     revision: that of the stored diagram as the page knows it, or "". None replaces whatever is stored.
     """
 
-    document: dict[str, Any]
+    document: JsonObject
     run: Run | None
     is_simulated: bool
     origin: Run | None
@@ -89,18 +90,22 @@ def find_run(diagram: Diagram, who: Who) -> Run | None:
     return diagram.run if version and version.document == diagram.document and can_see(who, diagram.run) else None
 
 
-def find_drawn(run: Run) -> dict[str, Any] | None:
+def find_drawn(run: Run) -> JsonObject | None:
     """What the owner of `run` had on the canvas with it, including the components that could not run yet."""
     owned = DiagramVersion.objects.filter(run=run, diagram__owner=run.owner_id, diagram__session_key=run.session_key)
     return owned.filter(document__isnull=False).order_by("-pk").values_list("document", flat=True).first()
 
 
-def follow_layout(run: Run, layout: dict[str, Any]) -> None:
+def follow_layout(run: Run, layout: JsonObject) -> None:
     """Give a title or positions, which a program has set on `run`, to the diagrams whose last run it is."""
     for diagram in Diagram.objects.filter(run=run, owner=run.owner_id, session_key=run.session_key):
-        positions = diagram.document.get("positions", {}) | layout.get("positions", {})  # the run lacks the unconnected components
+        positions = _get_positions(diagram.document) | _get_positions(layout)  # the run lacks the unconnected components
         diagram.change(layout | {"positions": positions})
         item_of(diagram).update(stamp="")
+
+
+def _get_positions(document: JsonObject) -> JsonObject:
+    return cast(JsonObject, document.get("positions", {}))
 
 
 def _lock_or_begin(key: UUID, origin: Run | None, who: Who) -> Diagram:
@@ -129,7 +134,7 @@ def _adopt_run(diagram: Diagram, run: Run, who: Who) -> None:
     if not who.made(run):
         return
     names = {part["name"] for part in run.document["config"]["parts"]}
-    positions = {name: place for name, place in diagram.document.get("positions", {}).items() if name in names}
+    positions = {name: place for name, place in _get_positions(diagram.document).items() if name in names}
     layout = {"title": diagram.document["title"], "positions": positions}
     if changes := {name: value for name, value in layout.items() if value != run.document.get(name, {})}:
         set_layout(run, changes, who)

@@ -1,7 +1,8 @@
 """Applies a fix to the diagram as its owner drew it. The search for the fix knows only the components that can run."""
 
 from contextlib import suppress
-from typing import Any
+from operator import itemgetter
+from typing import cast
 from uuid import uuid4
 
 from django.db import DatabaseError
@@ -13,6 +14,7 @@ from simulator.runs.my_work.diagrams import Edit, save_diagram
 from simulator.runs.my_work.grouping import DIAGRAMS, group, item_of
 from simulator.runs.my_work.models import Diagram, DiagramVersion, Role
 from simulator.runs.my_work.setups import get_setup
+from simulator.stage.data import JsonObject
 
 IDENTITIES = {"parts": ("name",), "links": ("source", "target")}
 """The fields that identify an entry in each list that a fix can change."""
@@ -29,22 +31,23 @@ def draw_fix(run: Run, search: Experiment, who: Who) -> None:
             save_diagram(uuid4(), Edit(document, run, is_simulated=True, origin=run, revision=None), who)
 
 
-def _find_searched(search: Experiment, who: Who) -> dict[str, Any] | None:
+def _find_searched(search: Experiment, who: Who) -> JsonObject | None:
     """What the user last had on the canvas with the setup of `search`."""
     own = mine(who, Diagram.objects.filter(work_item__row__in=item_of(search).values("row")))
     versions = DiagramVersion.objects.filter(diagram__in=own).select_related("diagram", "run").defer("run__summary")
     for version in versions.order_by("-pk").iterator():
-        drawn: dict[str, Any] | None = version.diagram.document if version.diagram.run_id == version.run_id else version.document
+        drawn: JsonObject | None = version.diagram.document if version.diagram.run_id == version.run_id else version.document
         if drawn and _sort_actions(get_setup(version.run)) == _sort_actions(get_setup(search)):
             return drawn
     return None
 
 
-def _sort_actions(setup: dict[str, Any]) -> dict[str, Any]:
-    return setup | {"actions": sorted(setup["actions"], key=lambda action: action["at_ns"])}
+def _sort_actions(setup: JsonObject) -> JsonObject:
+    actions = cast(list[JsonObject], setup["actions"])
+    return setup | {"actions": sorted(actions, key=itemgetter("at_ns"))}
 
 
-def _apply_changes(drawn: dict[str, Any], before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
+def _apply_changes(drawn: JsonObject, before: JsonObject, after: JsonObject) -> JsonObject:
     """A three-way merge: `drawn` with the values in which `after` differs from `before`."""
     merged = {name: value for name, value in drawn.items() if name in after or name not in before}
     for name, new in after.items():
@@ -54,12 +57,12 @@ def _apply_changes(drawn: dict[str, Any], before: dict[str, Any], after: dict[st
         if isinstance(ours, dict) and isinstance(old, dict) and isinstance(new, dict):
             merged[name] = _apply_changes(ours, old, new)
         elif name in IDENTITIES:
-            indexed = (_index_entries(entries or [], IDENTITIES[name]) for entries in (ours, old, new))
+            indexed = (_index_entries(cast(list[JsonObject], entries or []), IDENTITIES[name]) for entries in (ours, old, new))
             merged[name] = list(_apply_changes(*indexed).values())
         else:
             merged[name] = new
     return merged
 
 
-def _index_entries(entries: list[dict[str, Any]], fields: tuple[str, ...]) -> dict[str, Any]:
+def _index_entries(entries: list[JsonObject], fields: tuple[str, ...]) -> JsonObject:
     return {repr([entry.get(field) for field in fields]): entry for entry in entries}

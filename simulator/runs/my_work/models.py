@@ -3,7 +3,7 @@
 import uuid
 from datetime import datetime
 from enum import StrEnum
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, cast
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -56,7 +56,7 @@ class Diagram(Owned):
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    document: dict[str, Any] = models.JSONField()
+    document: dict[str, object] = models.JSONField()
     run = models.ForeignKey("runs.Run", models.SET_NULL, null=True, related_name="+")
     scenario = models.ForeignKey("runs.Scenario", models.SET_NULL, null=True, related_name="diagrams")
     scenario_revision = models.CharField(max_length=16, blank=True, default="")
@@ -74,7 +74,7 @@ class Diagram(Owned):
         self.scenario, self.scenario_revision = scenario, revision_of(scenario.document)
         self.save(update_fields=["scenario", "scenario_revision"])
 
-    def change(self, fields: dict[str, Any]) -> None:
+    def change(self, fields: dict[str, object]) -> None:
         """Set fields of the document that do not affect its results, so that its run remains its run."""
         for version in self.versions.filter(run=self.run_id):
             if version.document == self.document:

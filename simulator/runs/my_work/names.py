@@ -77,7 +77,8 @@ def _lags(scenario: Scenario) -> bool:
 def _describe_setting(run: Run, path: Path, value: object) -> str:
     field, *inner = path
     if field == "actions" and inner:
-        return action_name(run.document["system"], get_setup(run)["actions"][int(inner[0])])
+        actions = [*run.document["actions"], *run.journal]
+        return action_name(run.document["system"], actions[int(inner[0])])
     document, option = parse(run.document), ".".join(inner)
     if field == "objective" and document.objective:
         return describe_slo(document.objective, False).text

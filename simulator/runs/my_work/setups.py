@@ -1,10 +1,10 @@
 """Compares the setups of runs and saved scenarios."""
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from simulator.runs.models import Run
 from simulator.runs.owners.owned import Owned
+from simulator.stage.data import JsonObject
 
 FIELDS = ("system", "config", "actions", "seed", "duration_s", "warm_up_s", "objective")
 """Those of a document that decide the results."""
@@ -12,7 +12,7 @@ FIELDS = ("system", "config", "actions", "seed", "duration_s", "warm_up_s", "obj
 Path = tuple[str, ...]
 
 
-def get_setup(subject: Owned) -> dict[str, Any]:
+def get_setup(subject: Owned) -> JsonObject:
     """What decides its results. A run's actions include those that were injected."""
     setup = {name: subject.document.get(name) for name in FIELDS}
     if isinstance(subject, Run):

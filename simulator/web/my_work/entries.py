@@ -187,7 +187,7 @@ class Entries:
         if isinstance(subject, Scenario):
             return _("Open it to configure and run it."), "", None
         if isinstance(subject, Diagram) and not lanes:
-            return _("No result yet. Open it to continue drawing."), "", None
+            return _("No result yet. Open it to continue."), "", None
         if isinstance(subject, Experiment) and not (subject.has_configurations or subject.plan["kind"] in SHOW_BY_KIND):
             return redact(told(subject.error), subject, who) or str(subject.get_state_display()), "", None
         report, chart = (shown.Visitor(who).stored_report(lanes), None) if lanes else _results(subject, who)

@@ -331,6 +331,6 @@ function contentsOf(entries) {
 }
 
 function verdictOf({ headline, document }) {
-  if (document) return t("Unfinished. Open it to continue drawing.");
+  if (document) return t("Unfinished. Open it to continue.");
   return headline || t("Open it to compute the result.");
 }

@@ -204,7 +204,9 @@ export class Workbench {
 
   /** Whether the last edit was not saved or run because the server could not be reached. */
   get #isOffline() {
-    return this.saved?.error.peek() instanceof Unreachable || this.form.refused.peek().has("config");
+    return (
+      this.saved?.error.peek() instanceof Unreachable || this.form.refused.peek().has("config")
+    );
   }
 
   /**
