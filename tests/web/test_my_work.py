@@ -24,14 +24,7 @@ from simulator.web.my_work import entries
 from tests.runs.challenge_actions import SOLVES
 from tests.runs.files import store_recording
 from tests.web.conftest import DOCUMENT, who_of
-from tests.web.making_work import (
-    JSON,
-    alone,  # noqa: F401  it is a fixture
-    crash,
-    diagram,
-    listed,
-    post,
-)
+from tests.web.making_work import JSON, alone, crash, diagram, listed, post  # noqa: F401  `alone` is a fixture
 from tests.web.my_work import expanded, rows
 from tests.web.work_samples import LANES, PAXOS
 
