@@ -9,7 +9,7 @@ import distviz
 from simulator.importers import proxies
 from simulator.importers.proxies.typo_search import list_typos, list_wordings, write_warning
 from tests.importers.proxies.real_syntax import check_with_program
-from tests.importers.proxies.typo_samples import , FILES, HAPROXY, NGINX, TYPOS
+from tests.importers.proxies.typo_samples import FILES, HAPROXY, NGINX, TYPOS
 
 pytestmark = pytest.mark.slow
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from simulator.importers.proxies.typo_search import list_typos
 from simulator.scenarios.mistake import Mistake
 from simulator.studies.edit.comparison import Comparison
 from simulator.studies.edit.editor.marks import describe_marks, locate_error, name_wrong_words
@@ -147,4 +148,4 @@ def test_the_editor_names_a_misspelt_word_at_its_line_with_or_without_an_error(t
 @pytest.mark.parametrize("added", ["hostnameOverride: a", "hostIPC: false", "nodeSelector: {volume: a, image: b}"])
 def test_a_valid_field_that_is_not_listed_is_no_typo(added):
     text = MANIFESTS.replace("      containers:", f"      {added}\n      containers:")
-    assert added in text and samples.list_typos(samples.read(text)) == []
+    assert added in text and list_typos(make_version(text).read(None)) == []
