@@ -52,7 +52,7 @@ def test_rename_in_comparison_lane_submits_updated_threat(sheet):
     page.keyboard.press("Enter")
     page.get_by_role("button", name="Start the comparison").click()
     page.wait_for_url("**/runs/x/")
-    first, second = (lane["config"] for lane in posted[0]["lanes"])
+    first, second = (lane["config"] for lane in posted[-1]["lanes"])
     assert "threats" not in first and second["threats"]["stolen"]["thieves"] == "buyers"
 
 
