@@ -4,11 +4,6 @@ from collections.abc import Iterable, Iterator
 from io import BytesIO
 from pathlib import Path
 
-from simulator.importers.proxies.haproxy import syntax as haproxy_syntax
-from simulator.importers.proxies.haproxy import typos as haproxy_typos
-from simulator.importers.proxies.kubernetes import typos as kubernetes_typos
-from simulator.importers.proxies.nginx import typos as nginx_typos
-from simulator.importers.proxies.nginx.includes import Includes
 from simulator.importers.proxies.redaction import UNREADABLE
 from simulator.importers.proxies.report import warnings_in
 from simulator.importers.proxies.route_settings import RouteReader
@@ -49,11 +44,19 @@ def list_wordings(setup: ProxySetup, typos: Iterable[Typo]) -> Wordings:
 def check_lines(product: ProductKey | None, files: dict[str, bytes], include_root: Path | None) -> Iterator[Typo]:
     """The typos that show without reading any pool. The other products have none beyond their reports. Raises Mistake."""
     text = text_of(BytesIO(files[MAIN]))
-    if product == "nginx":
-        yield from nginx_typos.list_typos(Includes(text, include_root, files).tree())
+    if product == "nginx":  # like PRODUCTS, this imports only the one that the file needs
+        from simulator.importers.proxies.nginx import includes
+        from simulator.importers.proxies.nginx import typos as nginx_typos
+
+        yield from nginx_typos.list_typos(includes.Includes(text, include_root, files).tree())
     elif product == "haproxy":
-        yield from haproxy_typos.list_typos(haproxy_syntax.parse(text)[0])
+        from simulator.importers.proxies.haproxy import syntax
+        from simulator.importers.proxies.haproxy import typos as haproxy_typos
+
+        yield from haproxy_typos.list_typos(syntax.parse(text)[0])
     elif product == "kubernetes":
+        from simulator.importers.proxies.kubernetes import typos as kubernetes_typos
+
         yield from kubernetes_typos.list_typos(text)
 
 
